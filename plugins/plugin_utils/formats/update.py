@@ -225,6 +225,8 @@ class PlannedUpdate(TypedDict):
     title: str
     kb: NotRequired[str]
     """Plans of version 1.0.0 lack it."""
+    release: NotRequired[str]
+    """The month of a security update. Plans before 2.0.0 lack it."""
     prerequisite: bool
 
 

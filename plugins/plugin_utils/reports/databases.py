@@ -88,13 +88,22 @@ def describe_membership(turn: Turn | RecordedTurn, databases: Iterable[str]) -> 
 def merge_databases(databases: Mapping[str, Availability]) -> dict[str, Availability]:
     """Return the databases of the record for a page. Those of a DAG with many databases are one entry."""
     shown: dict[str, Availability] = {}
-    for dag in sorted(dags_of(databases)):
-        of_dag = {name: _without_phases(entry) for name, entry in databases.items() if name.startswith(f"{dag}/")}
-        if len(of_dag) <= _MOST_DATABASES:
-            shown |= of_dag
-        else:
-            shown[f"{dag} ({len(of_dag)} databases)"] = _as_one_entry(list(of_dag.values()))
+    for label, names in databases_by_label(databases).items():
+        entries = [_without_phases(databases[name]) for name in names]
+        shown[label] = entries[0] if len(entries) == 1 else _as_one_entry(entries)
     return shown
+
+
+def databases_by_label(databases: Collection[str]) -> dict[str, list[str]]:
+    """Return the name of each entry of ``merge_databases`` -> the databases for which it stands."""
+    labels: dict[str, list[str]] = {}
+    for dag in sorted(dags_of(databases)):
+        of_dag = [name for name in databases if name.startswith(f"{dag}/")]
+        if len(of_dag) <= _MOST_DATABASES:
+            labels |= {name: [name] for name in of_dag}
+        else:
+            labels[f"{dag} ({len(of_dag)} databases)"] = of_dag
+    return labels
 
 
 def _as_one_entry(databases: Sequence[Availability]) -> Availability:

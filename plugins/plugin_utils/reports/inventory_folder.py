@@ -29,7 +29,7 @@ def folder_of_inventory(default: Path, sources: Sequence[Path]) -> Path:
         if _belongs_to(folder, sources):
             return folder
 
-    # A source that no longer exists may have been renamed, or a scheduler may write it anew for each run.
+    # A source that no longer exists may have been renamed, or a scheduler may rewrite it for each run.
     remaining = {folder: list(filter(os.path.exists, _read_sources(folder))) for folder in folders}
     if possible_folders := [folder for folder in folders if _covers(sources, remaining[folder])]:
         return max(possible_folders, key=lambda folder: len(remaining[folder]))

@@ -26,13 +26,6 @@ BACKUPS = {
     "backup_controllers": "system state of the domain controllers",
 }
 """The preflight checks that show where the backups are -> what these backups contain."""
-_NOT_UPGRADED = "Not upgraded, with unchanged databases"
-"""Earlier records contain these words, so they have to stay."""
-
-
-def lines_on_not_upgraded(rollback: Sequence[str]) -> list[str]:
-    """Return the lines of a record's rollback that name virtual servers which were not upgraded."""
-    return [line for line in rollback if line.startswith(_NOT_UPGRADED)]
 
 
 def rollback_of_plan(plan: Plan, gates: Sequence[CheckResult]) -> list[str]:
@@ -57,8 +50,8 @@ def describe_rollback(
     lines = []
     if not_upgraded and any(kind_of(update).needs_new_backup for update in updates):
         lines.append(
-            f"{_NOT_UPGRADED}: {list_or_count(sorted(not_upgraded), 'virtual servers')}. Their backups"
-            " from before this run are still valid. Keep them for a rollback."
+            f"Not upgraded, with unchanged databases: {list_or_count(sorted(not_upgraded), 'virtual servers')}."
+            " Their backups from before this run are still valid. Keep them for a rollback."
         )
     rollbacks = rollback_plans(updates, hosts, tools)
     lines += [line for rollback in rollbacks for line in rollback.lines]

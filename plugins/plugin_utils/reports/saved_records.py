@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -36,6 +37,7 @@ def read_record(saved: Mapping[str, Any], where: str) -> ChangeRecord:
     record["server_states"] = _server_states(record)
     if is_before_2_0:
         record["problems"] = [_with_cause(problem) for problem in record["problems"]]
+        record["not_upgraded"] = _not_upgraded(record["rollback"])
     if "no_mail" not in saved:
         record["no_mail"] = _no_mail(record)
     if "changed" not in saved:
@@ -68,6 +70,12 @@ def _with_cause(problem: dict[str, str]) -> dict[str, str]:
         if sentence.startswith(words):
             return {**problem, "cause": sentence.removeprefix(words)}
     return problem
+
+
+def _not_upgraded(rollback: list[str]) -> list[str]:
+    """Releases before 2.0.0 had these virtual servers only in a sentence. Of more than six, it has only the number."""
+    sentences = (re.match(r"Not upgraded, with unchanged databases: (.+)\. Their backups", line) for line in rollback)
+    return [name for sentence in sentences if sentence for name in sentence[1].split(", ")]
 
 
 def _server_states(record: ChangeRecord) -> dict[str, str]:

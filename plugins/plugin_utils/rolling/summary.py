@@ -11,7 +11,7 @@ from collections.abc import Collection, Sequence
 from ..formats.results import FollowUp
 from ..formats.update import PlannedUpdate
 from ..updates.levels import WINDOWS
-from ..updates.updates import Updates, title_of
+from ..updates.updates import Updates, title_for_builds
 from ..wording.follow_up_tasks import task_for
 from . import host_turns
 from .approval import started_units
@@ -89,6 +89,7 @@ def _planned_update(updates: Updates, key: str) -> PlannedUpdate:
         "product": str(entry["product"]),
         "title": str(entry["title"] or key),
         "kb": str(entry["kb"] or ""),
+        "release": str(entry["release"] or ""),
         "prerequisite": key not in updates.keys,
     }
 
@@ -99,7 +100,7 @@ def _title(updates: Updates, installed: Collection[str], initial: Model) -> str:
     outdated_hosts = [host for host in initial.hosts.values() if host.missing_updates]
     builds = [host.level.build for host in outdated_hosts or initial.hosts.values()]
     installed_updates = [update for update in updates.specified if update["id"] in installed]
-    return title_of(installed_updates or updates.specified, builds)
+    return title_for_builds(installed_updates or updates.specified, builds)
 
 
 def _follow_up_tasks(initial: Model, draft: Draft, units_with_work: Sequence[str]) -> list[FollowUp]:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from ..formats.host import HostFacts
 from ..rolling.confirmations import ends_outage
@@ -24,7 +24,9 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
     """
     progress = {host: saved_progress(facts) for host, facts in hosts.items() if host in plan["final"]["hosts"]}
     can_wait = _members_of_serving_pools(plan, hosts)
-    out_of_service = [host for host in progress if _has_begun(host, hosts, plan) and host not in can_wait]
+    receivers = [node for node, turn in plan["turns"].items() if ends_outage(turn, hosts[node])]
+    begun = [host for host in progress if _has_begun(host, hosts[host], plan, receivers)]
+    out_of_service = [host for host in begun if host not in can_wait]
     to_restore = [host for host in out_of_service if not _only_waits_for_its_cluster(host, hosts[host], plan)]
     if all(must_return(host, hosts[host]) for host in to_restore):
         return {}
@@ -41,12 +43,11 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
     }
 
 
-def _has_begun(host: str, hosts: Mapping[str, HostFacts], plan: Plan) -> bool:
-    """Return whether a server is interrupted. An offline virtual server counts for the node that brings it online."""
-    receivers = [node for node, turn in plan["turns"].items() if ends_outage(turn, hosts[node])]
+def _has_begun(host: str, facts: HostFacts, plan: Plan, receivers: Collection[str]) -> bool:
+    """Return whether a server is interrupted. ``receivers``: the nodes that bring an offline virtual server online."""
     if any(plan["clusters"][node] == plan["clusters"].get(host) for node in receivers):
-        return host in receivers or bool(hosts[host].get("under_way"))
-    return is_interrupted(host, hosts[host])
+        return host in receivers or bool(facts.get("under_way"))
+    return is_interrupted(host, facts)
 
 
 def _only_waits_for_its_cluster(host: str, facts: HostFacts, plan: Plan) -> bool:

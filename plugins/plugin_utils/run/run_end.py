@@ -83,6 +83,8 @@ class End(TypedDict):
     reads_status: bool
     """The run has begun and is not complete, so the change record ends with the status of each server."""
     failing_hosts: list[str]
+    lacking: list[str]
+    """The servers that fail the run only because they lack what was specified."""
     cut_short: str
     """Which custom tasks have ended a play, on any host."""
     problems: str
@@ -166,6 +168,7 @@ def due_at_end(
         "reads_again": not rehearsal and _may_be_out_of_service(hosts),
         "reads_status": not rehearsal and run_progress["has_begun"] and bool(run_progress["with_open_work"]),
         "failing_hosts": hosts.select_by_state(all_hosts, lambda state: state.problems),
+        "lacking": sorted(lacking),
         "cut_short": " ".join(unique(*(_ended_plays(hosts, host, hooks) for host in all_hosts))),
         "problems": " ".join(filter(None, [*own_problems, refusal])) if own_problems else "",
         "still_open": refusal

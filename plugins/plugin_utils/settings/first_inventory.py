@@ -24,7 +24,7 @@ PACKAGES = "packages"
 AUTHORITY = "authority.pem"
 
 CONFIGURATION_WITHOUT_INVENTORY = """\
-# What the first command begins with: it writes this file anew.
+# What the first command begins with: it rewrites this file.
 [defaults]
 stdout_callback = mailops.exchange.terminal
 # there is no inventory yet

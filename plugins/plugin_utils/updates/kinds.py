@@ -19,7 +19,7 @@ from .security import MODERN_PRODUCTS
 from .versions import build_numbers
 
 _ADMINISTRATOR = "a local administrator"
-NO_UNINSTALL = "There is no uninstall"
+_NO_UNINSTALL = "There is no uninstall"
 
 
 @dataclass(frozen=True)
@@ -116,7 +116,7 @@ class Kind:
     """
 
     # The sentences on a rollback
-    removal: str = NO_UNINSTALL + ": {clauses}."
+    removal: str = _NO_UNINSTALL + ": {clauses}."
     """A sentence on its removal. ``{clauses}`` stands for the next field, filled in for each update."""
     removal_clause: str = "{titles} cannot be removed{from_servers}"
     """The part of that sentence for some updates.
@@ -185,7 +185,8 @@ _CUMULATIVE_UPDATE = Kind(
     resumes_if_interrupted=True,
     writes_own_log=False,
     removal=(
-        NO_UNINSTALL + ": {clauses}. The uninstall that Windows offers removes Exchange itself, with everything on the "
+        _NO_UNINSTALL
+        + ": {clauses}. The uninstall that Windows offers removes Exchange itself, with everything on the "
         "server."
     ),
     restoring="To roll back, restore the server and its databases from backup. Keep their log files, or the mail since"

@@ -39,16 +39,15 @@ def with_required(known: Mapping[str, Update], keys: Iterable[str], *, packaged:
     return list(updates.values())
 
 
-def title_of(entries: Iterable[Update], builds: Iterable[object] | None = None) -> str:
-    """Return the titles of several updates as text. Packages of one release are named once.
-
-    ``builds``: those of the servers. Packages that are for none of them are left out.
-    """
-    entries = list(entries)
-    if builds is not None:
-        entries = _for_builds(entries, builds) or entries
-    titles = [str(security.describe_release(str(entry["release"] or "")) or entry["title"]) for entry in entries]
+def title_of(entries: Iterable[Mapping[str, object]]) -> str:
+    """Return the titles of several updates as text. Packages of one release are named once."""
+    titles = [str(security.describe_release(str(entry.get("release") or "")) or entry["title"]) for entry in entries]
     return ", then ".join(dict.fromkeys(title[:1].upper() + title[1:] for title in titles))
+
+
+def title_for_builds(entries: Sequence[Update], builds: Iterable[object]) -> str:
+    """Return the titles of the updates, without the packages that are for none of the servers' builds."""
+    return title_of(_for_builds(entries, builds) or entries)
 
 
 def _for_builds(entries: Sequence[Update], builds: Iterable[object]) -> list[Update]:

@@ -23,7 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import security
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import title_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import title_for_builds, title_of
 
 # A custom catalogue with next month's update
 NEXT_MONTH = r"""
@@ -89,10 +89,10 @@ def test_remarks_on_a_build_carry_their_certainty() -> None:
 def test_the_newest_are_called_by_what_is_for_the_servers() -> None:
     known = load()
     given = [known[key] for key in update_keys("exchange-newest-su", known)]
-    assert title_of(given, ["15.2.2562.17", 7638, None]) == "Security update of December 2026"
-    assert title_of(given, ["15.0.1497.2"]) == "Security update of March 2023"
-    assert title_of(given, []) == title_of(given)
-    assert title_of([known["exchangese-rtm"], *given], ["15.2.1748.24"]).startswith(
+    assert title_for_builds(given, ["15.2.2562.17", 7638, None]) == "Security update of December 2026"
+    assert title_for_builds(given, ["15.0.1497.2"]) == "Security update of March 2023"
+    assert title_for_builds(given, []) == title_of(given)
+    assert title_for_builds([known["exchangese-rtm"], *given], ["15.2.1748.24"]).startswith(
         known["exchangese-rtm"]["title"] + ", then "
     )
 

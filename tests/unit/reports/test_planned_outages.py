@@ -90,7 +90,9 @@ def test_the_planned_total_of_a_change(runs, words):
 
 
 def test_the_one_row_of_a_large_dag_has_the_sum():
-    assert describe_planned_outage(change_of([run(120, "ex1")]), "databases", "D (2 databases)") == "3 min"
+    totals = {f"D/{number}": 30 for number in range(20)}
+    change = {**change_of([run(120, "ex1")]), "planned_seconds": {"databases": totals}, "databases": totals}
+    assert describe_planned_outage(change, "databases", "D (20 databases)") == "10 min"
 
 
 def test_a_record_that_lacks_the_first_run_has_no_planned_total():

@@ -117,3 +117,12 @@ def test_an_update_that_shows_its_changes_only_in_its_steps_keeps_its_name(tmp_p
     RecordFolder(str(tmp_path)).write({"record.json": "{}"}, changed=False)
     assert (tmp_path / "record.json").read_text(encoding="utf-8") == text
     assert (tmp_path / "checked.json").exists()
+
+
+def test_the_virtual_servers_that_were_not_upgraded_are_read_from_their_sentence() -> None:
+    line = (
+        "Not upgraded, with unchanged databases: C1/EVS1, C1/EVS 2. Their backups from before this run are still"
+        " valid. Keep them for a rollback."
+    )
+    assert read_record({**RELEASE_1_14, "rollback": [line]}, "record")["not_upgraded"] == ["C1/EVS1", "C1/EVS 2"]
+    assert read_record(RELEASE_1_14, "record")["not_upgraded"] == []

@@ -119,7 +119,10 @@ def test_the_record_of_a_relaunch_includes_the_first_job(plan: dict[str, Any]) -
     (first,), (second,) = plan["waves"]
     earlier = stopped_after_first_server(plan)
     alone = rerun(plan).to_dict()
-    made = rerun(plan, earlier, workflow="7", title="Windows updates").to_dict()
+    windows = {"id": "windows-updates", "kind": "tasks", "product": "any", "title": "Windows updates", "release": ""}
+    steps = [step for step in plan["steps"] if step["host"] == second]
+    steps = [step | {"object": windows["id"]} if step["step"] == "install_update" else step for step in steps]
+    made = rerun(plan, earlier, workflow="7", steps=steps, entries=[windows | {"prerequisite": False}]).to_dict()
     assert [each["run_id"] for each in made["earlier_runs"]] == [first]
     assert made["title"] == f"{plan['title']}, then Windows updates"
     assert f"  Build 2: {', '.join(sorted([first, second]))}" in summary(made, "record.html")

@@ -282,6 +282,11 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "no other host does": ({"name": "idle", "there": ["ex1", "idle"]}, []),
         "the only host that reaches the end": ({"name": "idle", "alone": True}, ["ex1", "ex2"]),
     },
+    "lacking": {
+        "all have the update": ({}, []),
+        "one lacks it": ({"plan": {"lacking": {"idle": "No package."}}}, ["idle"]),
+        "the run has failed for another reason": ({"plan": {"lacking": {"idle": "No package."}}, "ex2": FAILED}, []),
+    },
     "cut_short": {
         "nothing is": ({"ex2": FAILED}, ""),
         "a hook on another host": (

@@ -33,7 +33,7 @@ from ...reports.record.result_readers import (
 from ...reports.times import to_timestamp
 from ...run.places import BALANCER, STEP, Place, places_of
 from ...run.progress import RUN, STATE
-from ...run.run_state import HostState
+from ...run.run_state import HostState, RunState
 from ..restarts import starts_in
 from ..run_window import set_clock, window_of_run
 from ..unmasked_results import load_unmasked_result
@@ -235,11 +235,14 @@ class PlaybookRecord:
         if not isinstance(data, Mapping):
             return changes
         data = load_unmasked_result(data, last=True)
-        set_clock(data.get("ansible_facts") or {})
-        changes.has_new_window = self._save_window(data.get("ansible_facts") or {})
+        facts = data.get("ansible_facts") or {}
+        set_clock(facts)
+        if RUN in facts:
+            changes.has_new_window = self._save_window(facts)
+            self.record.lacking = RunState.of(facts[RUN]).lacking
 
         host = result_attribute(result, "host").get_name()
-        if state := (data.get("ansible_facts") or {}).get(STATE):
+        if state := facts.get(STATE):
             self._save_host_state(delegate_of(result, data) or host, HostState.of(state))
         action = collection_action_of(result_attribute(result, "task"))
         is_recorded = is_recorded_action(action)
@@ -342,8 +345,6 @@ class PlaybookRecord:
 
     def _save_window(self, facts: Mapping[str, Any]) -> bool:
         """Take the maintenance window from the state of the run, and return whether its start is new."""
-        if RUN not in facts:
-            return False
         window = window_of_run(facts)
         self._window_closes = window.closes
         if not window.start or window.opens == self.window_opens:

@@ -20,7 +20,7 @@ from ...rolling.content import used_content
 from ...rolling.data_format import Plan, Step
 from ...rolling.digest import same_steps
 from ...rolling.late_copies import copies_at
-from ...updates.kinds import NO_UNINSTALL
+from ...updates.rollback import rollback_plans
 from ...wording.durations import format_duration, format_expected_outage
 from ...wording.follow_up_tasks import merge_equal_tasks
 from ...wording.lists import summarise_names
@@ -31,6 +31,7 @@ from ..expected_outages import expected_outages, manual_steps
 from ..gate_summary import describe_checks, merge_hosts, summarise_gates
 from ..recorded_steps import short_turns
 from ..rollback import headline_updates, planned_hosts_by_update
+from ..service_gaps import tools_only_hosts
 from ..timeline import draw_timeline
 from ..times import format_date, to_timestamp
 from .group_completion import groups_finished_after
@@ -98,6 +99,7 @@ def render_plan_files(
     with run_clock.using(UTC if clock.begins is None else clock.zone):
         timeline = draw_timeline(_simulated_record(plan, schedule, clock.begins or 0), relative=clock.begins is None)
 
+    rollbacks = rollback_plans(plan["entries"], planned_hosts_by_update(plan), tools_only_hosts(plan))
     checks = gates or summarise_gates([], None)
     head = {**dict.fromkeys(ORIGIN_KEYS, ""), **(origin or {}), "gates": checks}
     variables = {
@@ -112,7 +114,7 @@ def render_plan_files(
         "window": describe_window(schedule.get("window")),
         "fit": " ".join(describe_fit(schedule)),
         "rollback": rollback,
-        "no_uninstall": " ".join(line for line in rollback if line.startswith(NO_UNINSTALL)),
+        "no_uninstall": " ".join(each.removal for each in rollbacks if each.restoring),
         "covered": [
             f"{content['name']}, for {summarise_names(content['hosts'])}: SHA-256 {content['sha256'][:16]}..."
             for content in used_content(plan)

@@ -6,11 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from ...formats.states import RunOutcome, TaskStatus
 from ...rolling.data_format import Plan, Step
-from ...updates.lacking import STILL_OFFERED
 from ..data_format import RecordedStep
 
 CARRIED_OUT: tuple[TaskStatus, ...] = ("ok", "skipped")
@@ -50,12 +49,6 @@ def decide_outcome(
     if check_mode or (plan["changes"] and not steps):
         return "planned"
     return "stopped" if missing else "done"
-
-
-def failed_as_lacking(plan: Plan, problems: Sequence[Mapping[str, str]]) -> list[str]:
-    """Return the servers for which a run has failed after all its steps, because they lack what was specified."""
-    lacking = dict.fromkeys(plan["final"]["hosts"], STILL_OFFERED) | plan.get("lacking", {})
-    return sorted(host for host, why in lacking.items() if any(f"{host}: {why}" in each["what"] for each in problems))
 
 
 def missing_steps(plan: Plan, taken: Sequence[RecordedStep]) -> list[str]:

@@ -10,6 +10,7 @@ from typing import Any
 
 from ...wording.durations import format_expected_outage
 from ..data_format import ChangeRecord
+from ..databases import databases_by_label
 
 
 def describe_planned_outage(record: ChangeRecord, kind: str, name: str) -> str:
@@ -19,11 +20,7 @@ def describe_planned_outage(record: ChangeRecord, kind: str, name: str) -> str:
     """
     if record["missing_before"]:
         return ""
-    names = [name]
-    if kind == "databases" and name not in record["databases"]:
-        dag = name.rpartition(" (")[0]
-        names = [database for database in record["databases"] if database.startswith(f"{dag}/")]
-
+    names = databases_by_label(record["databases"])[name] if kind == "databases" else [name]
     runs = [*record["earlier_runs"], record]
     totals = [seconds for each in names if (seconds := _planned_seconds(runs, kind, each)) is not None]
     if len(totals) < len(names):

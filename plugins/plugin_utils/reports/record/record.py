@@ -9,7 +9,7 @@ It takes only known keys from a result, so that nothing else gets into a file.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import timedelta
 from typing import Any, Final
 
@@ -75,7 +75,7 @@ from .lost_mail import HealthCheck, RemountedStores, add_missing_entries, date_l
 from .measured_outages import MeasuredOutages, RunSoFar
 from .observations import Observer
 from .outages import VirtualServerOutages
-from .outcome import decide_outcome, failed_as_lacking, missing_steps
+from .outcome import decide_outcome, missing_steps
 from .record_clock import RecordClock
 from .run_problems import Problem, RunProblems, problem_of_unexplained_stop
 from .situation import Invocation, describe_next_step, situation_of, units_of
@@ -154,6 +154,7 @@ class Record:
         self._launch: Launch = {"workflow": "", "schedule": "", "approved_digest": "", "window": None}
         self._earlier = EarlierKnowledge(earlier)
         self.history = History(earlier)
+        self.lacking: Sequence[str] = ()
 
         self._requested_update: str | list[str] | None = None
         self._requested_title: str | None = None
@@ -553,7 +554,7 @@ class Record:
     def to_dict(self) -> ChangeRecord:
         """Return the current record as plain JSON."""
         steps_without_result = missing_steps(self._plan, self._steps_of_plan)
-        lacking = failed_as_lacking(self._plan, self._problems.problems)
+        lacking = sorted({problem["host"] for problem in self._problems.problems}.intersection(self.lacking))
         outcome = decide_outcome(
             ended=self.ended is not None,
             check_mode=self.check_mode,
@@ -581,6 +582,7 @@ class Record:
 
         status = self._estate_status()
         outages = self._outages.to_dict(self._run_so_far())
+        not_upgraded = [name for name, is_upgraded in upgraded.items() if is_upgraded is False and outcome == "stopped"]
         virtual_servers = self._virtual_servers(upgraded)
         states = self.servers.to_dict(
             gone=self._removed_servers(problems), status=status, taken_offline=_still_offline(virtual_servers)
@@ -634,7 +636,8 @@ class Record:
             "restarts": restarts,
             "restarted": self._own_restarts,
             **follow_up_keys(follow_up_tasks),
-            "rollback": self._rollback(outcome, upgraded),
+            "rollback": self._rollback(outcome, not_upgraded),
+            "not_upgraded": not_upgraded,
             "problems": problems,
             "lacking": lacking,
             "standing": status,
@@ -765,14 +768,12 @@ class Record:
             return None
         return {**status, "one_copy": final_state.databases_without_spare_copy(self._databases)}
 
-    def _rollback(self, outcome: RunOutcome, upgraded: Mapping[str, bool | None]) -> list[str]:
+    def _rollback(self, outcome: RunOutcome, not_upgraded: Sequence[str]) -> list[str]:
         """Return what a rollback would take. For a stopped run, only the servers count with which it has begun."""
         if outcome == "stopped":
             hosts = updated_hosts_by_update(self._steps, self._plan["virtual_servers"])
-            not_upgraded = [name for name, is_upgraded in upgraded.items() if is_upgraded is False]
         else:
             hosts = planned_hosts_by_update(self._plan)
-            not_upgraded = []
         tools_hosts = tools_only_hosts(self._plan)
         return describe_rollback(self._plan["entries"], hosts, self._preflight_results, not_upgraded, tools_hosts)
 

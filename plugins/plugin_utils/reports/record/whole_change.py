@@ -14,19 +14,18 @@ from typing import Any
 
 from ...formats.checks import CheckResult
 from ...formats.results import FollowUp
+from ...formats.update import PlannedUpdate
 from ...updates.task_updates import article_names
+from ...updates.updates import title_of
 from ...wording.follow_up_tasks import as_tasks, describe_task, follow_up_keys
 from ..data_format import Availability, ChangeRecord, FinalServer, FinalState, MailTest, RecordedHost, RecordedStep
 from ..follow_up import without_repeated_backups
 from ..mail import missing_mail_tests
-from ..rollback import describe_rollback, lines_on_not_upgraded, updated_hosts_by_update
+from ..rollback import describe_rollback, updated_hosts_by_update
 from ..service_gaps import OUTAGE_KINDS
 from . import change_outages
 from .change_outages import OutageHistory, observed_server
 from .unplanned_restarts import describe_restarts
-
-_TITLE_SEPARATOR = ", then "
-"""Separates the updates in a title."""
 
 
 def join_runs(
@@ -60,8 +59,9 @@ def join_runs(
     if earlier:
         keys = list(dict.fromkeys(key for run in runs if run["digest"] for key in update_keys(run)))
         whole["update"] = keys[0] if len(keys) == 1 else keys
-        whole["title"] = _join_titles(runs)
         whole["installs"] = sorted({key for run in runs for key in run["installs"] or _hosts_by_installed_update(run)})
+        installed = [each for each in _updates_of(runs) if each["id"] in whole["installs"] and not each["prerequisite"]]
+        whole["title"] = title_of(installed) or last_run["title"]
         whole["restarts"] = [restart for run in runs for restart in run["restarts"]]
         whole["restarted"] = [restart for run in runs for restart in run["restarted"]]
         whole["mail"] = _join_mail_tests(runs)
@@ -84,11 +84,11 @@ def update_keys(run: ChangeRecord) -> list[str]:
     return [update] if isinstance(update, str) else update
 
 
-def _join_titles(runs: Sequence[ChangeRecord]) -> str:
-    """Return the updates in words. A plan that installs nothing has all specified ones in its title."""
-    installing = [run for run in runs if run["installs"] or _hosts_by_installed_update(run)] or runs[-1:]
-    titles = [title for run in installing for title in (run["title"] or "").split(_TITLE_SEPARATOR)]
-    return _TITLE_SEPARATOR.join(dict.fromkeys(titles))
+def _updates_of(runs: Sequence[ChangeRecord]) -> list[PlannedUpdate]:
+    """Return the updates in the plans of the runs, each once."""
+    return list(
+        {entry["id"]: entry for run in runs if run["observed"] for entry in run["observed"]["updates"]}.values()
+    )
 
 
 def _join_levels(host: str, runs: Sequence[ChangeRecord], *, lacks_beginning: bool) -> RecordedHost:
@@ -297,11 +297,11 @@ def _join_rollback(runs: Sequence[ChangeRecord]) -> list[str]:
             if "install_update" in observed["next_steps"] and observed["lacks"]:
                 # An installer goes on when its run is killed.
                 hosts_by_update.setdefault(observed["lacks"][0], set()).add(host)
-    updates = {entry["id"]: entry for run in runs if run["observed"] for entry in run["observed"]["updates"]}
     gates: list[CheckResult] = []
     for run in runs:
         checked_hosts = {gate["host"] for gate in gates}
         gates += [gate for gate in run["gates"] if gate["host"] not in checked_hosts]
     last_planned = next((run for run in reversed(runs) if run["digest"]), runs[-1])
-    not_upgraded = lines_on_not_upgraded(last_planned["rollback"])
-    return [*not_upgraded, *describe_rollback(list(updates.values()), hosts_by_update, gates, tools=_tools_hosts(runs))]
+    return describe_rollback(
+        _updates_of(runs), hosts_by_update, gates, last_planned["not_upgraded"], _tools_hosts(runs)
+    )
