@@ -59,6 +59,11 @@ def has_restarted(address: str, boot_time: str) -> bool:
     return bool(boot_times) and (len(boot_times) > 1 or has_boot_time_changed(boot_times[0], boot_time))
 
 
+def has_waited_for_restart(address: str) -> bool:
+    """Return whether a task has noticed such a restart. This asks no host."""
+    return len(_read_boot_times(address)) > 1
+
+
 def may_restart_again() -> bool:
     """Return whether a run has restarted any host recently, which may then restart again."""
     with suppress(OSError):

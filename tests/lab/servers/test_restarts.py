@@ -114,10 +114,10 @@ def test_a_restart_without_an_update_may_take_long(tmp_path: Path) -> None:
         assert [each["rule"] for each in violations(lab)] == [8]
 
 
-@pytest.mark.explore(release=["3-1"])
-@pytest.mark.parametrize(("minutes", "times"), [(1, 2), (3, 1)])
+@pytest.mark.explore(release=["1-2", "2.3-1"])
+@pytest.mark.parametrize(("minutes", "times"), [(1, 2), (2.3, 1)])
 def test_windows_that_restarts_once_more_by_itself_is_waited_for(tmp_path: Path, minutes: int, times: int) -> None:
-    """This can happen during the return to service or later. Manually started services are started again."""
+    """This can happen during the return to service, or the mail test. Manually started services are started again."""
     agent = {"SNMP": {"state": "running", "start_type": "manual"}}
     written = estate("exchange-2026-10-su", ex1={"product": "se", "services": agent})
     faults = [{"host": "ex1", "on": "restart", "do": "again", "minutes": minutes, "times": times}]
