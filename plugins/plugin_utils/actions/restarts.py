@@ -59,9 +59,9 @@ def has_restarted(address: str, boot_time: str) -> bool:
     return bool(boot_times) and (len(boot_times) > 1 or has_boot_time_changed(boot_times[0], boot_time))
 
 
-def has_waited_for_restart(address: str) -> bool:
-    """Return whether a task has noticed such a restart. This asks no host."""
-    return len(_read_boot_times(address)) > 1
+def count_starts(address: str) -> int:
+    """Return how many starts of Windows tasks have noticed since a run restarted the host. This asks no host."""
+    return len(_read_boot_times(address))
 
 
 def may_restart_again() -> bool:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -129,6 +130,27 @@ def test_windows_that_restarts_once_more_by_itself_is_waited_for(tmp_path: Path,
         assert violations(lab) == []
         assert [fault.struck for fault in lab.world.faults.faults] == [times]
         assert lab.world.hosts["ex1"].service_running("SNMP")
+
+
+def test_a_database_that_a_restart_during_the_mail_test_has_dismounted_holds_the_next_server(tmp_path: Path) -> None:
+    hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se"}}
+    databases = {"DB01": {"host": "ex1"}, "DB02": {"host": "ex1"}}
+    written = complete({"update": "exchange-2026-10-su", "speed": 0, "hosts": hosts, "databases": databases})
+    faults = [{"host": "ex1", "on": "restart", "do": "again", "minutes": 2.3}]
+    with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
+        shutdowns = count(1)
+
+        def break_database(kind: str, _facts: dict[str, Any]) -> None:
+            if kind == "down" and next(shutdowns) == 2:
+                lab.world.faults.load([{"host": "ex1", "on": "mount DB02", "do": "fail", "times": 999}])
+
+        lab.world.observers.append(break_database)
+        first = lab.run()
+        assert "DB02" in str(first.record["problems"])
+        assert first.record["mail"]["ex1"]["result"] == "delivered"
+        rerun = lab.run()
+        assert (first.status, rerun.status) == (2, 2)
+        assert "ex2" not in [step["host"] for step in rerun.record["steps"] if step["step"] == "install_update"]
 
 
 SU = "exchangese-rtm-kb5128895"

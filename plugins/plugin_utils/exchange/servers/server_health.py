@@ -9,6 +9,7 @@ was wrong before an update, and what has been wrong since.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import partial
@@ -87,8 +88,8 @@ class HealthCheck:
     """When Windows was started. Errors of that start count as well."""
     unknown: dict[str, str] = field(default_factory=dict)
     """Aspect -> why it is unknown."""
-    logon_refused: set[str] = field(default_factory=set)
-    """The aspects that are unknown for that reason. Further tries could lock the account."""
+    refused_logons: Counter[str] = field(default_factory=Counter)
+    """Aspect -> how often its logon was refused."""
     baseline: SavedHealth = field(default_factory=SavedHealth)
     """The health before the update. It names the services to check. A reading adds the past of each failed store."""
     front_end: bool = False
@@ -129,7 +130,7 @@ class HealthCheck:
         except HostError as error:
             self.unknown[aspect] = error.message
             if isinstance(error, Unreachable) and error.why == LOGON_REFUSED:
-                self.logon_refused.add(aspect)
+                self.refused_logons[aspect] += 1
             return None
 
     def unread_since_update(self, aspects: Collection[str]) -> dict[str, str]:
