@@ -18,6 +18,9 @@ _TOPIC_BY_BEGINNING: dict[str, FollowUpTopic] = {
     "the upgrade of the Active Directory Connector": "connector",
     "Active Directory Connector ": "connector",
     "Setup has taken it offline. ": "offline_by_setup",
+    "MAIL DOES NOT FLOW through ": "mail_test",
+    "Mail flow is not tested: ": "mail_test",
+    "Send a message through it, ": "mail_test",
 }
 
 
@@ -30,11 +33,10 @@ def convert_follow_ups(saved: Any) -> Any:
 
 def _from_sentence(sentence: str) -> FollowUp:
     parts = _SENTENCE.fullmatch(sentence)
-    if not parts:
-        return {"servers": [], "text": sentence}
-
     task: FollowUp
-    if parts["nodes"]:
+    if not parts:
+        task = {"servers": [], "text": sentence}
+    elif parts["nodes"]:
         task = {"servers": [parts["virtual_server"]], "text": parts["text"], "nodes": parts["nodes"]}
     else:
         task = {"servers": parts["servers"].split(", "), "text": parts["text"]}

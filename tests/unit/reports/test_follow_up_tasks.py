@@ -38,8 +38,9 @@ def on(*servers: str) -> dict[str, Any]:
         ("mbx1: ask whether a full backup due today has run", on("mbx1")),
         ("a: the upgrade of the Active Directory Connector (the option", {**on("a"), "topic": "connector"}),
         ("a: Active Directory Connector 6.5 was left as it is", {**on("a"), "topic": "connector"}),
+        ("Mail flow is not tested: ex1.", {"servers": [], "topic": "mail_test"}),
         ("ex1: Setup has taken it offline. Bring it online.", {**on("ex1"), "topic": "offline_by_setup"}),
-        ("Mail flow is not tested: ex1.", on()),
+        ("The last check had to wait: ex1.", on()),
     ],
 )
 def test_the_sentence_of_an_earlier_release_gets_its_values_and_keeps_its_words(

@@ -583,5 +583,5 @@ def test_summary_on_the_terminal() -> None:
 
 def test_mail_is_due_for_a_server_whose_update_an_earlier_run_has_installed() -> None:
     steps = [{"host": "s2", "cluster": None, "status": "ok", "step": name} for name in ("verify_host", END_MAINTENANCE)]
-    assert "not tested: s2." in missing_mail_tests(steps, {})[0]
+    assert "not tested: s2." in missing_mail_tests(steps, {})[0]["text"]
     assert missing_mail_tests(steps[1:], {}) == []

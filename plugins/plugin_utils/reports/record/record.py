@@ -792,7 +792,7 @@ class Record:
         tasks += [task for task in backups if with_reported_backup.isdisjoint(task["servers"])]
         tools_hosts = tools_only_hosts(self._plan)
         server_steps = [step for step in self._steps if step["host"] not in tools_hosts]
-        tasks += as_tasks(missing_mail_tests(server_steps, self._mail_tests))
+        tasks += missing_mail_tests(server_steps, self._mail_tests)
         return tasks
 
 

@@ -17,7 +17,7 @@ from ...formats.results import FollowUp
 from ...formats.update import PlannedUpdate
 from ...updates.task_updates import article_names
 from ...updates.updates import title_of
-from ...wording.follow_up_tasks import as_tasks, describe_task, follow_up_keys
+from ...wording.follow_up_tasks import follow_up_keys
 from ..data_format import Availability, ChangeRecord, FinalServer, FinalState, MailTest, RecordedHost, RecordedStep
 from ..follow_up import without_repeated_backups
 from ..mail import missing_mail_tests
@@ -254,7 +254,7 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
     tasks = _without_outdated_advice(tasks, last_run)
     tasks += _tasks_without_mail_tests(last_run)
     outdated = mail.keys() - last_run["mail"].keys() if last_run["outcome"] == "done" else ()
-    tasks += as_tasks(missing_mail_tests(_server_steps(runs), mail, outdated=outdated))
+    tasks += missing_mail_tests(_server_steps(runs), mail, outdated=outdated)
     cluster_of = {turn["host"]: turn["cluster"] for run in runs for turn in run["turns"] if turn["cluster"]}
     return without_repeated_backups(tasks, cluster_of)
 
@@ -266,9 +266,7 @@ def _without_outdated_advice(tasks: list[FollowUp], later_run: ChangeRecord) -> 
 
 
 def _tasks_without_mail_tests(run: ChangeRecord) -> list[FollowUp]:
-    mail_tests = tuple(missing_mail_tests(_server_steps([run]), run["mail"]))
-    # Up to 1.14.0, advice follows such a task.
-    return [task for task in run["follow_ups"] if not describe_task(task).startswith(mail_tests)]
+    return [task for task in run["follow_ups"] if task.get("topic") != "mail_test"]
 
 
 def _tools_hosts(runs: Sequence[ChangeRecord]) -> set[str]:
