@@ -50,7 +50,15 @@ def plan_maintenance(
         "update": UPDATE,
         "updates": [UPDATE],
         "entries": [
-            {"id": UPDATE, "kind": "restart", "product": product, "title": _TITLE, "kb": "", "prerequisite": False}
+            {
+                "id": UPDATE,
+                "kind": "restart",
+                "product": product,
+                "title": _TITLE,
+                "kb": "",
+                "release": "",
+                "prerequisite": False,
+            }
         ],
         "kind": "restart",
         "title": _TITLE,
@@ -75,6 +83,7 @@ def plan_maintenance(
         "first_owners": {},
         "front_waves": 0,
         "in_directory": {},
+        "lacking": {},
         "load_balanced": {},
         "members": {},
         "newer": {},

@@ -152,7 +152,9 @@ def test_a_hook_for_updates_finds_all_its_variables_in_maintenance(tmp_path: Pat
     found = [json.loads(line) for run in runs for line in printed(run, "seen")]
     assert [run.outcome for run in runs] == ["done"] * 3
     assert len(found) == 2 * len(AROUND)
-    assert all(shape(each) == shape(update) and each["wave"] == 0 for each in found)
+    for each in found:
+        assert shape(each) == shape(update)
+        assert each["wave"] == 0
     assert [len(found[index]["plan"]["steps"]) for index in (0, -1)] == [2, 3]
     assert len(found[0]["plan"]["digest"]) == 64
     assert found[0]["plan"]["updates"] == ["maintenance"]
