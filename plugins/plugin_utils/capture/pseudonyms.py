@@ -44,8 +44,9 @@ _NUMBER = re.compile(
     r"\d{1,20}|0x[0-9a-f]{1,16}|v\d{1,3}|kb\d{6,7}(?:-v\d{1,3})?|\d{1,12}(?:b|kb|mb|gb|tb|ms|s)|[a-z]", re.IGNORECASE
 )
 _UPDATE = re.compile(
-    # The task that installs an update is named after it.
-    r"(?:mailops-)?(?:exchange|sbs|windows|windowsserver)[\dr]*(?:se|subscriptionedition)?(?:-\d{4}-\d\d-su|-(?:cu|sp)\d+|-rtm)*(?:-v\d)?"
+    # The task that installs an update is named after it, and so is the file that awaits its confirmation.
+    r"(?:mailops-|confirm-)?(?:exchange|sbs|windows|windowsserver)[\dr]*(?:se|subscriptionedition)?"
+    r"(?:-\d{4}-\d\d-su|-(?:cu|sp)\d+|-rtm)*(?:-v\d)?"
     r"(?:-kb\d{6,7})?(?:-x\d\d-\w{2,3})?(?:-failed)?",
     re.IGNORECASE,
 )

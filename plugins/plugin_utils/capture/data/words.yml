@@ -92,7 +92,8 @@ words:
     msExchCurrentServerRoles msExchEDBFile msExchEDBOffline msExchOrigMDB msExchExchangeServer msExchMDBAvailabilityGroupLink
     msExchMessageDeliveryConfig msExchOrganizationContainer msExchOwningServer msExchPrivateMDB msExchPublicMDB
     mailNickname msExchRecipientTypeDetails Blob Certificates SystemCertificates Connector
-    msExchSmtpPickupDirectory Get-Mailbox IgnoreDefaultScope Pickup PrimarySmtpAddress
+    msExchSmtpPickupDirectory Get-Mailbox IgnoreDefaultScope Pickup PrimarySmtpAddress vsi MsiInstaller
+    confirm-addon-mailbox-manager confirm-connector
     msExchServerSite msExchSmtpQueueDirectory msExchSystemObjectsContainer msExchUce MSExConfMCU MSExConfMgmt msi
     MsiBuildMajor MsiBuildMinor MsiInstallPath MsiProductMajor MsiProductMinor msp MSSEARCH msvcr110 msvcr120 MTA my
     Name ncacn_ip_tcp ncacn_np ncacn_vns_spp nCName NDP Net netbios nETBIOSName Network networkAddress NewestBuild

@@ -91,7 +91,7 @@ class Trail:
 
 def try_search(shell: ExchangeShell, server: str) -> None:
     """Search the log of a server for a message that does not exist. Raises HostError if the log cannot be read."""
-    shell.read("Get-MessageTrackingLog", Server=server, MessageId="<none@mailops.invalid>")
+    shell.read("Get-MessageTrackingLog", Server=server, MessageId="<none>")
 
 
 def _final_result(rows: Sequence[Answer]) -> tuple[str, str] | None:
