@@ -69,9 +69,9 @@ class Packages:
         packages = [each for each in self._packages.values() if each["product"] == product]
         return {package["hotfix"]: package["store_version"] for package in packages if "store_version" in package}
 
-    def security_builds(self) -> list[str]:
-        """Return the builds of the security updates of Exchange 2013 and later."""
-        return [each["build"] for each in self._packages.values() if each.get("form") == "security_update"]
+    def security_updates(self) -> list[dict[str, Any]]:
+        """Return the packages of the security updates of Exchange 2013 and later."""
+        return [each for each in self._packages.values() if each.get("form") == "security_update"]
 
     def medium_of(self, build: str) -> dict[str, Any] | None:
         """Return the cumulative update of a build, by its first three parts, or None if there is no medium."""

@@ -76,14 +76,18 @@ class UpdateClient:
         """Return the updates that a search finds."""
         there = {None, *self.installed}
         found = [each for each in self._offers if each["kb"] not in there and each["after"] in there]
-        return [each for each in found if "build" not in each or self._lacks(each["build"])]
+        return [offer for each in found if (offer := self._for_exchange(each) if "build" in each else each)]
 
-    def _lacks(self, build: str) -> bool:
-        """Return whether the server lacks an update of Exchange. ``latest`` stands for any that the lab has for it."""
-        packages = self._host.world.packages
-        builds = packages.security_builds() if build == "latest" else [build]
+    def _for_exchange(self, offer: Offer) -> Offer | None:
+        """Return an update of Exchange if the server lacks it. ``latest`` is the lab's newest, under its KB number."""
         installed = self._host.exchange_build
-        return bool(installed) and any(_is_for(each, installed) for each in builds)
+        packages = self._host.world.packages.security_updates() if offer["build"] == "latest" else [offer]
+        lacking = [each for each in packages if installed and _is_for(each["build"], installed)]
+        if not lacking:
+            return None
+        newest = max(lacking, key=lambda each: int(each["build"].rpartition(".")[2]))
+        kb = newest.get("hotfix") or offer["kb"]
+        return {**offer, "kb": kb, "title": offer["title"].replace(offer["kb"], kb)}
 
     def offer(self, kb: str, **more: Any) -> None:
         """Offer a further update from now on. ``more``: its keys, as in an estate."""
