@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 from pathlib import Path
 
@@ -49,7 +50,11 @@ def test_the_refusal_names_exactly_what_is_lost(core: str, tmp_path: Path) -> No
 
     output = " ".join((done.stdout + done.stderr).split())
     assert done.returncode == 2, output
-    assert "get mailops_exchange_start_after, mailops_exchange_stop_after and mailops_exchange_update" in output
+    assert set(re.findall(r"does not get mailops_exchange_(\w+) from", output)) == {
+        "start_after",
+        "stop_after",
+        "update",
+    }
     assert "A variable in mailops_exchange_rehearsal" in output
     assert "is a vault that this run cannot open" in output
     assert "22:17" not in output

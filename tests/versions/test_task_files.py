@@ -17,9 +17,8 @@ from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMEN
 
 STEPS = sorted(f"steps/{path.stem}" for path in (ROOT / "roles/exchange_roll/tasks/steps").glob("*.yml"))
 TOLD = (
-    *("settings", "look", "plan", "begin", "prepare", "main", "turn", "alone", "update", "connector", "put_back"),
-    *("finish", "close", "verify", "facts", "start", "pre_run", "standalone", "failback", "cleanup", "final_status"),
-    "last_hook",
+    *("settings", "plan", "prepare", "main", "update", "connector", "put_back", "verify", "facts", "start"),
+    *("pre_run", "standalone", "failback", "cleanup", "final_status", "last_hook"),
 )
 """Those that the role's README lists."""
 

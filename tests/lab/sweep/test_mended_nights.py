@@ -169,10 +169,11 @@ def test_a_refused_rerun_sends_an_offline_virtual_server_to_no_wrong_node(tmp_pa
     assert Clause.WRONG_NODES not in [finding.clause for finding in findings]
 
 
-def test_the_advised_switchover_brings_mail_back_in_a_dag_of_two(tmp_path: Path) -> None:
+def test_the_updated_member_of_a_dag_of_two_takes_over_from_a_stopped_store(tmp_path: Path) -> None:
     seen, _findings = play_night("dag2/store-lasting/ex1/ex2.install_update+250", tmp_path)
 
-    assert any("the operator activates DB1 on EX2" in event for event in seen["story"])
+    assert any("DB1 goes to ex2 (failover)" in event for event in seen["story"])
+    assert "Mail is available." in seen["runs"][0]["last_lines"]
     assert [run["outcome"] for run in seen["runs"]] == RERUN
     assert seen["unfinished"] == []
 
