@@ -74,7 +74,7 @@ def _with_cause(problem: dict[str, str]) -> dict[str, str]:
 
 def _not_upgraded(rollback: list[str]) -> list[str]:
     """Releases before 2.0.0 had these virtual servers only in a sentence. Of more than six, it has only the number."""
-    sentences = (re.match(r"Not upgraded, with unchanged databases: (.+)\. Their backups", line) for line in rollback)
+    sentences = (re.match(r"Not upgraded[^:]*: (.+)\. Their backups", line) for line in rollback)
     return [name for sentence in sentences if sentence for name in sentence[1].split(", ")]
 
 
