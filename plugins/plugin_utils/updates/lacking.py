@@ -25,7 +25,6 @@ from .task_updates import KEY, WINDOWS_UPDATES, full_title, task_update_facts
 from .verdict import REASONS, beyond_plan_reasons
 from .versions import build_numbers, is_modern
 
-_STILL_OFFERED = "After the last step, Windows Update still offers"
 _SPECIFY_MONTH = "specify one month's release in mailops_exchange_update"
 _KEEP_SERVER = (
     "To keep the server as it is, exclude it with --limit. For a timer or AWX, take it out of the inventory group in"
@@ -61,7 +60,10 @@ def why_still_lacking(facts: HostFacts) -> str:
     """Return the same for a search that has followed the last step, or an empty text."""
     if not (task_update_facts(facts, WINDOWS_UPDATES).get("after_updates") and has_searched(facts)):
         return ""
-    texts = [f"{_STILL_OFFERED} {full_title(offer)}: {download_of(offer, facts)}" for offer in exchange_offers(facts)]
+    texts = [
+        f"After the last step, Windows Update still offers {full_title(offer)}: {download_of(offer, facts)}"
+        for offer in exchange_offers(facts)
+    ]
     return " ".join([*texts, _WAYS_PAST["offered"]]) if texts else ""
 
 
