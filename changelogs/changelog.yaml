@@ -138,6 +138,9 @@ releases:
         - DAG - if a member dies while another one is in maintenance mode, the run
           waits ten minutes for its restart, and then lets the other member take over.
           Users could be without mail for two hours.
+        - Exchange 2013 and later - the health check compares all automatic services
+          of Exchange, and is repeated if Windows restarts or one of them stops before
+          the run ends. A run could end ``done`` without ``MSExchangeRPC``.
         - DAG - no installation starts on a member whose copy could replace the active
           copy of a dead member, and no database is switched over for an update that
           another member's absence prevents. Bring that member back, and rerun.

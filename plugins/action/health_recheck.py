@@ -88,6 +88,8 @@ class ActionModule(UpdateAction, HealthAction):
             check.baseline = saved
             found = check.read_status(aspects, since=0)
 
+        if not session.is_legacy:
+            found = health_baseline.with_mail_services_only(found)
         problems = health_baseline.lasting_problems(saved, found)
         has_failed_before = not problems.keys().isdisjoint(saved.get("last", {}))
         reinstallable = saved.get("reinstallable", False)

@@ -38,7 +38,7 @@ from ..wording.follow_up_tasks import task_for
 from ..wording.names import is_among
 
 TITLES = {
-    SERVICES: "the services that mail needs",
+    SERVICES: "the services of Exchange",
     WEB: "client access over the web",
     DATABASES: "whether the databases are mounted",
     COPIES: "the database copies",

@@ -47,7 +47,7 @@ from ..rolling.data_format import Plan, Step, no_step, read_plan, read_step
 from ..run.progress import INSTALLED
 from .absences import Absence, is_given_up, is_run_stopping
 from .reachability import wait_for_controller
-from .restarts import forget_restart, seconds_to_come_back, wait_after_restart
+from .restarts import forget_restart, last_start, seconds_to_come_back, wait_after_restart
 from .results import EXPECTED_ERRORS, after_repetition
 
 if TYPE_CHECKING:
@@ -83,11 +83,15 @@ class Repetition:
 
     follows_change: bool = False
     """True if the task was begun again after it may have changed the host."""
+    has_restarted: bool = False
+    """True if the task has waited for a restart. Its result then tells the record and the roles of that start."""
     follow_up_tasks: list[str] = field(default_factory=list)
 
     def perform(self, attempt: Attempt) -> dict[str, Any]:
         """Return the result of the last attempt, or raise its error. ``attempt`` has to deal with causes 1 and 2."""
         result = self._perform_across_absences(attempt)
+        if self.has_restarted:
+            result = {**last_start(self.address), **result}
         return after_repetition(result, read_step(self.options.get("step"), "step")) if self.follows_change else result
 
     def perform_across_lost_responses(self) -> dict[str, Any]:
@@ -143,6 +147,7 @@ class Repetition:
             changed = session.mutated
             if has_failed and may_wait_for_restart and self._wait_after_restart(step):
                 self.follows_change |= changed
+                self.has_restarted = True
                 # What that restart has broken off is begun again.
                 session.caller.jobs = OwnJobs()
                 continue

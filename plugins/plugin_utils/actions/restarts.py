@@ -64,6 +64,12 @@ def count_starts(address: str) -> int:
     return len(_read_boot_times(address))
 
 
+def last_start(address: str) -> dict[str, str]:
+    """Return ``boot_time`` for the result of a task that has waited for a restart. This asks no host."""
+    boot_times = _read_boot_times(address)
+    return {"boot_time": boot_times[-1]} if boot_times else {}
+
+
 def may_restart_again() -> bool:
     """Return whether a run has restarted any host recently, which may then restart again."""
     with suppress(OSError):

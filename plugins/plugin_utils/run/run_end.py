@@ -12,16 +12,19 @@ from ..dag.manual_commands import failback_command
 from ..formats.checks import CheckResult
 from ..formats.health import StoresAtEnd
 from ..formats.states import StepName
+from ..formats.windows_start import WindowsStart, has_moved
+from ..hosts.boot_times import boot_epoch
 from ..rolling.data_format import Plan, Step
 from ..updates.lacking import why_still_lacking
 from ..updates.server_state import ServerState, describe_disabled, server_state
+from ..updates.service_rules import ServerServices
 from ..updates.serving import unchecked_services
 from ..updates.versions import is_modern
 from .last_checks import is_accepted
 from .places import is_hook, last_hooks
 from .pool_exit import leaves_pool_again
 from .pool_return import is_left_out
-from .progress import FACTS, GATES, RESUMED, Hosts, Progress, progress, unique
+from .progress import FACTS, GATES, HEALTH_AFTER, LAST_VERSION, RESUMED, Hosts, Progress, progress, unique
 from .role_stop import why_role_was_missed
 from .run_start import saving_host
 from .run_state import ended_the_play, returns_if_held
@@ -61,6 +64,8 @@ class End(TypedDict):
     """What the server has to show. Empty if it is not checked."""
     stores: StoresAtEnd | None
     """For the check of its stores and virtual servers. None if they are not checked."""
+    checks_health: bool
+    """Since Exchange 2013: the check of the version shows that the server has changed since its health check."""
     online_groups: list[str]
     """The cluster groups that have to be online still."""
     in_directory: dict[str, int | str | None]
@@ -156,6 +161,7 @@ def due_at_end(
         "complete": is_complete,
         "version": _expected_version(hosts) if is_complete and not rehearsal else {},
         "stores": stores_at_end(hosts) if is_complete and not rehearsal else None,
+        "checks_health": is_complete and _has_changed_since_health_check(hosts),
         "online_groups": _groups_to_check_again(hosts) if is_complete and not rehearsal else [],
         "in_directory": {server["name"]: server["version"] for server in plan["in_directory"].values() if is_complete},
         "hooks": due_hooks,
@@ -301,6 +307,19 @@ def _describe_incomplete_run(open_servers: Sequence[str], unhealthy: Sequence[st
 
 def _own_steps(hosts: Hosts) -> list[Step]:
     return hosts.plan["turns"][hosts.name]["steps"] if hosts.name in hosts.plan["turns"] else []
+
+
+def _has_changed_since_health_check(hosts: Hosts) -> bool:
+    """Return whether Windows has restarted since the server's health check, or a service that ran then has stopped."""
+    exchange = hosts.fact(hosts.name, LAST_VERSION).get("exchange")
+    health = hosts.fact(hosts.name, HEALTH_AFTER).get("look") if exchange and is_modern(exchange) else None
+    if not health:
+        return False
+    last_start = WindowsStart(boot_epoch(exchange["boot_time"]))
+    if "booted" in health and has_moved(WindowsStart(health["booted"]), last_start):
+        return True
+    running = [name for name, problem in (health["found"].get("services") or {}).items() if not problem]
+    return bool(ServerServices(exchange["services"], modern=True).not_back(running))
 
 
 def _groups_to_check_again(hosts: Hosts) -> list[str]:

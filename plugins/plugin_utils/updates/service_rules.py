@@ -8,7 +8,7 @@ The argument ``ran`` is that list: service -> its start type before the update.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from ..formats.host import CLUSTER_SERVICE, ServiceFacts
@@ -74,7 +74,12 @@ class ServerServices:
         needed = (*self._mail_services(), *(_MAIL_PROTOCOLS if self.front_end else ()))
         return [name for name, start_type in ran.items() if start_type == "auto" and is_among(name, needed)]
 
-    def not_back(self, ran: Mapping[str, StartType]) -> list[str]:
+    def to_compare(self, ran: Mapping[str, StartType]) -> list[str]:
+        """Return the services of the list that fail the health check. Up to Exchange 2003, ``failed`` has the rest."""
+        automatic = [name for name, start_type in ran.items() if start_type == "auto"]
+        return automatic if self.modern else self.for_mail(ran)
+
+    def not_back(self, ran: Iterable[str]) -> list[str]:
         """Return the services of the list that still exist, and do not run."""
         return [name for name in ran if is_among(name, self.services) and not self.runs(name)]
 
@@ -94,7 +99,7 @@ class ServerServices:
     def failed(self, ran: Mapping[str, StartType] | None) -> list[str]:
         """Return the automatic services that have to run, and do not. ``ran``: None if no list is known."""
         demanded = list(self._mail_services())
-        # Since Exchange 2013, the end of maintenance mode evaluates its own, longer list.
+        # Since Exchange 2013, the end of maintenance mode and the health check evaluate the list.
         if ran is not None and not self.modern:
             in_any_case = () if self.front_end else MAIL_SERVICES_IN_2000_AND_2003
             demanded = [name for name in demanded if name in in_any_case]

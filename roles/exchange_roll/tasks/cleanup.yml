@@ -30,6 +30,7 @@
         expect: "{{ exchange_roll_due_at_end.version }}"
         # If the plan changes anything, the services are compared with their state before the update.
         services: "{{ exchange_roll_facts.exchange.services if exchange_roll_current.changes else omit }}"
+      register: exchange_roll_last_version
       when: exchange_roll_due_at_end.version | length > 0
 
     - name: Check that the stores and virtual servers up to Exchange 2003 still have mail
@@ -40,15 +41,17 @@
       when: exchange_roll_due_at_end.stores is mapping
 
     # Ansible starts a process even for a task that it skips, so checks that few servers need share one include.
-    - name: Check the groups of Exchange 5.5, the backup after a service pack, and what Windows Update still offers
+    - name: Check a server that has changed since its update, the groups of Exchange 5.5, the backup, and Windows Update
       ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
       loop: >- # The files to include, usually none
-        {{ (['run/online_groups.yml'] if exchange_roll_due_at_end.online_groups else [])
+        {{ (['health_after.yml'] if exchange_roll_due_at_end.checks_health else [])
+           + (['run/online_groups.yml'] if exchange_roll_due_at_end.online_groups else [])
            + (['backups.yml'] if exchange_roll_checks_backup else [])
            + (['run/search_again.yml'] if exchange_roll_searches_again else []) }}
       loop_control:
         loop_var: exchange_roll_file
       vars:
+        exchange_roll_checks_left: [] # The server has passed its other checks.
         exchange_roll_backup_state: seen # Removes the reminder, if the event log shows the backup.
         # `backup_open`: the backup or the Performance Optimizer was still due. `complete`: the whole plan is done.
         exchange_roll_checks_backup: >-

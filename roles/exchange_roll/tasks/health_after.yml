@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Checks an updated server. update_server.yml imports this, and after_server.yml repeats it after a further restart.
+# Checks an updated server. update_server.yml imports this. after_server.yml, cleanup.yml and run/clear.yml repeat it
+# if the server has changed since.
+# Parameters: exchange_roll_checks_left (optional).
 
 # If the update has damaged this server, it would damage the next server, too.
 - name: Check that the server is as healthy as before its update
@@ -14,7 +16,9 @@
     remember: true
     services: "{{ exchange_roll_facts.exchange.services | default({}, true) }}"
     steps: "{{ exchange_roll_turn.steps }}"
-    unchecked: "{{ exchange_roll_checks.after_health }}" # The checks that stay pending after this one
+    # The checks that stay pending after this one
+    unchecked: "{{ exchange_roll_checks_left | default(exchange_roll_checks.after_health) }}"
+  register: exchange_roll_health_after
   when:
     # There is a baseline.
     - (exchange_roll_turn.install and not exchange_roll_tools_only) or exchange_roll_server.saved_health | length > 0

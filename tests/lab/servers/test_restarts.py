@@ -115,10 +115,10 @@ def test_a_restart_without_an_update_may_take_long(tmp_path: Path) -> None:
         assert [each["rule"] for each in violations(lab)] == [8]
 
 
-@pytest.mark.explore(release=["1-2", "2.3-1"])
-@pytest.mark.parametrize(("minutes", "times"), [(1, 2), (2.3, 1)])
+@pytest.mark.explore(release=["1-2", "2.3-1", "3-1"])
+@pytest.mark.parametrize(("minutes", "times"), [(1, 2), (2.3, 1), (3, 1)])
 def test_windows_that_restarts_once_more_by_itself_is_waited_for(tmp_path: Path, minutes: int, times: int) -> None:
-    """This can happen during the return to service, or the mail test. Manually started services are started again."""
+    """During the return to service, the mail test, or the clean-up. Manually started services are started again."""
     agent = {"SNMP": {"state": "running", "start_type": "manual"}}
     written = estate("exchange-2026-10-su", ex1={"product": "se", "services": agent})
     faults = [{"host": "ex1", "on": "restart", "do": "again", "minutes": minutes, "times": times}]
@@ -138,19 +138,90 @@ def test_a_database_that_a_restart_during_the_mail_test_has_dismounted_holds_the
     written = complete({"update": "exchange-2026-10-su", "speed": 0, "hosts": hosts, "databases": databases})
     faults = [{"host": "ex1", "on": "restart", "do": "again", "minutes": 2.3}]
     with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
-        shutdowns = count(1)
-
-        def break_database(kind: str, _facts: dict[str, Any]) -> None:
-            if kind == "down" and next(shutdowns) == 2:
-                lab.world.faults.load([{"host": "ex1", "on": "mount DB02", "do": "fail", "times": 999}])
-
-        lab.world.observers.append(break_database)
+        break_at_second_shutdown(lab, "mount DB02")
         first = lab.run()
         assert "DB02" in str(first.record["problems"])
         assert first.record["mail"]["ex1"]["result"] == "delivered"
         rerun = lab.run()
         assert (first.status, rerun.status) == (2, 2)
-        assert "ex2" not in [step["host"] for step in rerun.record["steps"] if step["step"] == "install_update"]
+        assert "ex2" not in installed_on(rerun)
+
+
+def break_at_second_shutdown(lab: Bench, event: str) -> None:
+    shutdowns = count(1)
+
+    def add_fault(kind: str, facts: dict[str, Any]) -> None:
+        if kind == "down" and facts["host"].name == "ex1" and next(shutdowns) == 2:
+            lab.world.faults.load([{"host": "ex1", "on": event, "do": "fail", "times": 999}])
+
+    lab.world.observers.append(add_fault)
+
+
+@pytest.mark.parametrize("minutes", [2.3, 3], ids=["in the mail test", "in the clean-up"])
+def test_a_service_that_a_further_restart_has_left_stopped_fails_every_run_until_it_starts(
+    tmp_path: Path, minutes: float
+) -> None:
+    faults = [{"host": "ex1", "on": "restart", "do": "again", "minutes": minutes}]
+    written = estate("exchange-2026-10-su", ex1={"product": "se"})
+    with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
+        break_at_second_shutdown(lab, "start MSExchangeRPC")
+        for playbook in ("apply", "apply", "verify"):
+            run = lab.run(playbook)
+            assert run.status == 2
+            assert "MSExchangeRPC" in str(run.record["problems"])
+        lab.world.faults.faults.clear()
+        assert lab.run().outcome == "done"
+        assert lab.world.hosts["ex1"].service_running("MSExchangeRPC")
+        assert violations(lab) == []
+
+
+def test_a_service_that_stays_stopped_holds_the_next_server_until_it_is_disabled(tmp_path: Path) -> None:
+    faults = [{"host": "ex1", "on": "restart", "do": "again", "minutes": 2.3}]
+    written = estate("exchange-2026-10-su", ex1={"product": "se"}, ex2={"product": "se"})
+    with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
+        break_at_second_shutdown(lab, "start MSExchangeFastSearch")
+        run = lab.run()
+        assert (run.status, installed_on(run)) == (2, ["ex1"])
+        lab.world.hosts["ex1"].services["MSExchangeFastSearch"].start_type = "disabled"
+        rerun = lab.run()
+        assert (rerun.outcome, installed_on(rerun)) == ("done", ["ex2"])
+
+
+def installed_on(run: Ended) -> list[str]:
+    return [step["host"] for step in run.record["steps"] if step["step"] == "install_update"]
+
+
+def test_a_service_that_stops_during_the_update_of_the_next_server_is_started_at_the_end(tmp_path: Path) -> None:
+    written = estate("exchange-2026-10-su", ex1={"product": "se"}, ex2={"product": "se"})
+    with bench(written, tmp_path, extra={"mailops_exchange_verify_package": "size"}) as lab:
+        first = lab.world.hosts["ex1"]
+
+        def stop_service(kind: str, facts: dict[str, Any]) -> None:
+            if kind == "down" and facts["host"].name == "ex2":
+                first.services["MSExchangeRPC"].state = "stopped"
+
+        lab.world.observers.append(stop_service)
+        run = lab.run()
+        assert run.outcome == "done", run.record["problems"]
+        assert installed_on(run) == ["ex1", "ex2"]
+        assert first.service_running("MSExchangeRPC")
+
+
+def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_again_at_the_end(tmp_path: Path) -> None:
+    hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se"}}
+    databases = {"DB01": {"host": "ex1"}, "DB02": {"host": "ex1"}}
+    written = complete({"update": "exchange-2026-10-su", "speed": 0, "hosts": hosts, "databases": databases})
+    with bench(written, tmp_path, extra={"mailops_exchange_verify_package": "size"}) as lab:
+        break_at_second_shutdown(lab, "mount DB02")
+
+        def restart_first(kind: str, facts: dict[str, Any]) -> None:
+            if kind == "installer_started" and facts["host"].name == "ex2":
+                lab.world.hosts["ex1"].crash()
+
+        lab.world.observers.append(restart_first)
+        for run in (lab.run(), lab.run()):
+            assert run.status == 2
+            assert "DB02" in str(run.record["problems"])
 
 
 SU = "exchangese-rtm-kb5128895"

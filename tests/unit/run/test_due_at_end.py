@@ -11,6 +11,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress import (
     GATES,
+    HEALTH_AFTER,
+    LAST_VERSION,
     LOCK,
     RESUMED,
     ROTATION,
@@ -79,6 +81,17 @@ def reported_front_end() -> dict[str, Any]:
     return {**run, "plan": {**run["plan"], "load_balanced": {"web": ["ex1", "ex2"]}}, "ex2": DONE}
 
 
+def checked(
+    problem: str = "", state: str = "running", started: str = "20270105200000", build: str = "15.2.2562.17"
+) -> dict[str, Any]:
+    """Return a run whose health check has found ``problem``, and whose last reading has the other values."""
+    health = {"booted": 1799179200.0, "found": {"services": {"MSExchangeRPC": problem}}}
+    services = {"MSExchangeRPC": {"state": state, "start_type": "auto"}}
+    exchange = {"build": build, "product": "se" if "." in build else "2003", "services": services}
+    last = {"exchange": {**exchange, "boot_time": f"{started}.500000+000"}}
+    return {"results": {"ex1": {HEALTH_AFTER: {"look": health}, LAST_VERSION: last}}}
+
+
 CLOSED = {"closed": True}
 CHECK_MODE = {"rehearsal": True}
 IDLE = {"plan": NO_CHANGES}
@@ -103,6 +116,15 @@ LISTED = {"plan": {"in_directory": {"ex1": {"name": "EX1", "service_pack": 2, "v
 #: Key -> case -> the arguments of ``due``, and the value of that key. Hosts are done unless a case names their state.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
     "stores": {"a server that was not read; test_stores_at_end.py has the others": ({}, None)},
+    "checks_health": {
+        "nothing has changed": (checked(), False),
+        "Windows has restarted": (checked(started="20270105203000"), True),
+        "a service has stopped": (checked(state="stopped"), True),
+        "the check has reported that service": (checked("not running", "stopped"), False),
+        "Exchange 2003": (checked(state="stopped", build="7638"), False),
+        "the run has stopped": ({**checked(state="stopped"), "ex2": FAILED}, False),
+        "no health check": ({}, False),
+    },
     "online_groups": {
         "a node of Exchange 5.5": (node("exchange55_cluster"), ["EVS1"]),
         "the run has stopped": ({**node("exchange55_cluster"), "ex2": FAILED}, []),

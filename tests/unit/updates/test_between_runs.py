@@ -29,7 +29,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.service_health import (
     after_rescue,
     list_to_save,
-    mail_problems,
+    service_problems,
     still_wanted,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.service_rules import ServerServices
@@ -111,13 +111,13 @@ UP_TO_2003 = [case for case, service in SERVICES.items() if not service.server.m
 def test_after_a_service_has_not_started(case: str, act: str) -> None:
     service = SERVICES[case]
     saved = service.saved_before_update()
-    saved["last"] = {"services": mail_problems(saved, service.after("does-nothing"))}
+    saved["last"] = {"services": service_problems(saved, service.after("does-nothing"))}
     now = service.after(act)
     counts = act == "does-nothing" or (act == "sets-manual" and not service.optional)
     # As release 1.7.0 has left it, and as a rescue does now.
     for state_file in (saved, after_rescue(saved, service.after("does-nothing"))):
         assert now.not_back(still_wanted(state_file, now)) == ([service.name] if counts else [])
-        health = {"services": mail_problems(state_file, now)}
+        health = {"services": service_problems(state_file, now)}
         assert bool(compare_health(saved["found"], health).since) is (counts and service.for_mail)
         assert bool(now.failed(state_file["ran"])) is (act == "does-nothing")
         held = [delay for delay in DELAYS if holds(state_file, health, delay)]

@@ -163,6 +163,16 @@ def _other_services_in_lower_case() -> frozenset[str]:
     return frozenset(name.casefold() for name in _OTHER_SERVICES)
 
 
+def lasting_services(services: Mapping[str, Service]) -> dict[str, Service]:
+    """Return those of ``own_services`` that mail needs, or that run for as long as Windows does if they are enabled."""
+    return {
+        name: service
+        for name, service in own_services(services).items()
+        if is_among(name, MAIL)
+        or not (service.start_type == "manual" or is_among(name, NOT_WAITED_FOR | ON_DEMAND_SERVICES))
+    }
+
+
 def stopped_by_installers(services: Mapping[str, Service]) -> dict[str, Service]:
     """Return the services that an installer of Exchange stops: its own, and others of Windows."""
     others = {name: service for name, service in services.items() if is_among(name, _ALSO_STOPPED)}

@@ -48,6 +48,7 @@ HEALTH = "health"
 EVENTS = "events"
 COMPONENTS = "components"
 ASPECTS = (SERVICES, WEB, DATABASES, COPIES, COMPONENTS, HEALTH, EVENTS)
+_READ_BY_CMDLETS = (DATABASES, COPIES, COMPONENTS, HEALTH)
 FAILED_IN_LOG = "not mounted (event 9519 or 9518)"
 DISMOUNTED_IN_LOG = "dismounted (event 9539)"
 DISMOUNTED_ITSELF = "dismounted after an error (event 1159 or 1112)"
@@ -102,6 +103,8 @@ class HealthCheck:
     """False if the update leaves those stores mounted, unless it restarts Windows."""
     not_at_startup: Collection[str] = ()
     """Without a ``baseline``: the key of that name in the saved health of an earlier update."""
+    _refusal: Unreachable | None = None
+    """The refused logon of the cmdlets. It stands for all of their aspects, so a reading tries the password once."""
 
     def read_status(self, aspects: Iterable[str], since: float) -> HealthReading:
         """Check these aspects. One that cannot be read is unknown, and no error. ``since``: for errors in the logs."""
@@ -121,16 +124,21 @@ class HealthCheck:
                 readers[WEB] = self._web
         elif self.session.is_legacy:
             readers[DATABASES] = partial(self._stores, since)
+        self._refusal = None
         return {aspect: self._read_or_none(aspect, readers[aspect]) for aspect in aspects if aspect in readers}
 
     def _read_or_none(self, aspect: str, read: Callable[[], Aspect]) -> Aspect | None:
         self.unknown.pop(aspect, None)
         try:
+            if self._refusal and aspect in _READ_BY_CMDLETS:
+                raise self._refusal
             return read()
         except HostError as error:
             self.unknown[aspect] = error.message
             if isinstance(error, Unreachable) and error.why == LOGON_REFUSED:
                 self.refused_logons[aspect] += 1
+                if aspect in _READ_BY_CMDLETS:
+                    self._refusal = error
             return None
 
     def unread_since_update(self, aspects: Collection[str]) -> dict[str, str]:
@@ -146,7 +154,7 @@ class HealthCheck:
         return server
 
     def _services(self) -> Aspect:
-        return service_health.mail_problems(self.baseline, self.read_services())
+        return service_health.service_problems(self.baseline, self.read_services())
 
     def _stores(self, since: float) -> Aspect:
         """Return the stores of Exchange 2000 or 2003, and the virtual servers of the baseline."""

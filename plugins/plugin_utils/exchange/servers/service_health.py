@@ -21,15 +21,15 @@ from ...hosts.errors import Unreadable
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...updates.service_rules import INSTALLERS, ServerServices
-from ...updates.serving import MAIL_SERVICES
 from ...wording.names import is_among
 from ..catalogue.known_services import exchange_services
+from ..catalogue.modern_exchange import lasting_services
 from ..maintenance import incomplete_recovery
 from ..maintenance.restore_services import SERVICE_ERRORS
 from ..state_files.server_record import OTHER_SERVICES, UNRECOVERED, read_entry, write_entries
 
 SERVICES: Final = "services"
-"""The aspect of a server's health with the services that mail needs."""
+"""The aspect of a server's health with its automatic services. Up to Exchange 2003, only those that mail needs."""
 NOT_RUNNING = "not running"
 _ROOT_SERVICES = ("MSExchangeSA", "MSExchangeIS", "IISADMIN")
 """The services that other products depend on. A server may list only the direct dependents of each."""
@@ -38,14 +38,15 @@ _START_SECONDS = 120.0
 
 
 def read_services(session: Session, others: Iterable[str] = (), *, front_end: bool = False) -> ServerServices:
-    """Return the services of Exchange, and ``others``. Since Exchange 2013, only those that mail needs."""
-    names = sorted(MAIL_SERVICES)
+    """Return the services of Exchange, and up to Exchange 2003 also ``others``."""
     if session.is_legacy:
         names = [*exchange_services(), CLUSTER_SERVICE]
         names += [name for name in dict.fromkeys(others) if not is_among(name, names)]
+        found = session.services(names)
+    else:
+        found = lasting_services(session.all_services())
     services: dict[str, ServiceFacts] = {
-        name: {"state": service.state, "start_type": service.start_type}
-        for name, service in session.services(names).items()
+        name: {"state": service.state, "start_type": service.start_type} for name, service in found.items()
     }
     return ServerServices(services, modern=not session.is_legacy, front_end=front_end)
 
@@ -88,11 +89,11 @@ def _wanted_with_mail(saved: SavedHealth, server: ServerServices) -> dict[str, S
     return {name: for_mail[name] for name in for_mail if name not in turned_off} | still_wanted(saved, server)
 
 
-def mail_problems(saved: SavedHealth, server: ServerServices) -> dict[str, str]:
+def service_problems(saved: SavedHealth, server: ServerServices) -> dict[str, str]:
     """Return the aspect ``SERVICES`` for the services that it had before the update."""
-    for_mail = saved.get("found", {}).get(SERVICES) or {}
+    compared = saved.get("found", {}).get(SERVICES) or {}
     not_back = server.not_back(_wanted_with_mail(saved, server))
-    return {name: NOT_RUNNING if name in not_back else "" for name in for_mail}
+    return {name: NOT_RUNNING if name in not_back else "" for name in compared}
 
 
 def after_rescue(saved: SavedHealth, server: ServerServices) -> SavedHealth:
@@ -108,7 +109,7 @@ def after_rescue(saved: SavedHealth, server: ServerServices) -> SavedHealth:
 
 
 def _as_checked(saved: SavedHealth, server: ServerServices) -> SavedHealth:
-    return {**saved, "last": {**saved.get("last", {}), SERVICES: mail_problems(saved, server)}}
+    return {**saved, "last": {**saved.get("last", {}), SERVICES: service_problems(saved, server)}}
 
 
 def start_what_ran(session: Session, *, front_end: bool) -> list[str]:

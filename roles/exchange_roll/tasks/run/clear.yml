@@ -18,6 +18,16 @@
         update: "{{ item }}"
         state: cleared
       loop: "{{ exchange_roll_due_at_end.jobs }}" # The updates whose installers have ended
+      register: exchange_roll_cleared
+
+    # Only a task that has waited for a restart has `boot_time`.
+    - name: Check the health again, if Windows has restarted on its own meanwhile
+      ansible.builtin.include_tasks: health_after.yml
+      vars:
+        exchange_roll_checks_left: [] # The server has passed its other checks.
+      when:
+        - exchange_roll_cleared.results | selectattr('boot_time', 'defined') | list | length > 0
+        - exchange_roll_server.modern # Exchange 2013 or later
 
   rescue:
     - name: Record what went wrong

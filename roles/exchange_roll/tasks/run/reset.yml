@@ -64,6 +64,8 @@
     exchange_roll_asked: {}
     exchange_roll_installed: {}
     exchange_roll_health: {}
+    exchange_roll_health_after: {}
+    exchange_roll_last_version: {}
     exchange_roll_verified: {}
     exchange_roll_resumed: {}
     exchange_roll_last_reading: {}
