@@ -140,7 +140,9 @@ releases:
           Users could be without mail for two hours.
         - Exchange 2013 and later - the health check compares all automatic services
           of Exchange, and is repeated if Windows restarts or one of them stops before
-          the run ends. A run could end ``done`` without ``MSExchangeRPC``.
+          the run ends. A run could end ``done`` without ``MSExchangeRPC``. ``apply``
+          and ``verify`` now also fail if that service, ``MSExchangeRepl``, ``MSExchangeServiceHost``
+          or ``W3SVC`` is automatic and was stopped before.
         - DAG - no installation starts on a member whose copy could replace the active
           copy of a dead member, and no database is switched over for an update that
           another member's absence prevents. Bring that member back, and rerun.

@@ -47,6 +47,7 @@ options:
       - Version that the host must have. With O(step), it defaults to the version after that step.
       - The file version of C(store.exe) must also match, if the host returns one.
       - The automatic services that mail needs must also be running. On a front-end, W3SVC is one of them.
+        Since Exchange 2013, so are W3SVC, MSExchangeRPC, MSExchangeRepl and MSExchangeServiceHost.
       - With Exchange 2003 and earlier, a run saves which services were running before the update. If the host has that
         list, the automatic services in it must be running. So must a back-end's System Attendant, store and SMTP
         service, if they are automatic.

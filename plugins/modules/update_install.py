@@ -304,7 +304,7 @@ boot_time:
   description:
     - Boot time for M(mailops.exchange.host_restart), as last read. If the installer or an operator has restarted the
       host and no further restart is needed, it is the boot time before that, which prevents a second restart.
-  returned: when the installation succeeds or fails
+  returned: when the installation succeeds or fails, and since Exchange 2013 with V(cleared)
   type: str
   sample: "20261122101500.500000+060"
 due:

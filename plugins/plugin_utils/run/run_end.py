@@ -24,7 +24,7 @@ from .last_checks import is_accepted
 from .places import is_hook, last_hooks
 from .pool_exit import leaves_pool_again
 from .pool_return import is_left_out
-from .progress import FACTS, GATES, HEALTH_AFTER, LAST_VERSION, RESUMED, Hosts, Progress, progress, unique
+from .progress import CLEARED, FACTS, GATES, HEALTH_AFTER, LAST_VERSION, RESUMED, Hosts, Progress, progress, unique
 from .role_stop import why_role_was_missed
 from .run_start import saving_host
 from .run_state import ended_the_play, returns_if_held
@@ -65,7 +65,7 @@ class End(TypedDict):
     stores: StoresAtEnd | None
     """For the check of its stores and virtual servers. None if they are not checked."""
     checks_health: bool
-    """Since Exchange 2013: the check of the version shows that the server has changed since its health check."""
+    """Since Exchange 2013: the last reading shows that the server has changed since its health check."""
     online_groups: list[str]
     """The cluster groups that have to be online still."""
     in_directory: dict[str, int | str | None]
@@ -315,11 +315,15 @@ def _has_changed_since_health_check(hosts: Hosts) -> bool:
     health = hosts.fact(hosts.name, HEALTH_AFTER).get("look") if exchange and is_modern(exchange) else None
     if not health:
         return False
-    last_start = WindowsStart(boot_epoch(exchange["boot_time"]))
+    later_starts = [
+        row["boot_time"] for row in hosts.fact(hosts.name, CLEARED).get("results", ()) if "boot_time" in row
+    ]
+    last_start = WindowsStart(boot_epoch([exchange["boot_time"], *later_starts][-1]))
     if "booted" in health and has_moved(WindowsStart(health["booted"]), last_start):
         return True
     running = [name for name, problem in (health["found"].get("services") or {}).items() if not problem]
-    return bool(ServerServices(exchange["services"], modern=True).not_back(running))
+    # Once the files are removed, the services in the check of the version have been dealt with.
+    return not later_starts and bool(ServerServices(exchange["services"], modern=True).not_back(running))
 
 
 def _groups_to_check_again(hosts: Hosts) -> list[str]:

@@ -84,7 +84,7 @@ class ServerServices:
         return [name for name in ran if is_among(name, self.services) and not self.runs(name)]
 
     def optional(self) -> list[str]:
-        """Return the services that a site may do without. Since Exchange 2013, none of those that are read."""
+        """Return the services that a site may do without. Since Exchange 2013, no source says which those are."""
         if self.modern:
             return []
         needed = (*ALWAYS_NEEDED, *(() if self.front_end else self._mail_services()))
@@ -99,11 +99,10 @@ class ServerServices:
     def failed(self, ran: Mapping[str, StartType] | None) -> list[str]:
         """Return the automatic services that have to run, and do not. ``ran``: None if no list is known."""
         demanded = list(self._mail_services())
-        # Since Exchange 2013, the end of maintenance mode and the health check evaluate the list.
         if ran is not None and not self.modern:
             in_any_case = () if self.front_end else MAIL_SERVICES_IN_2000_AND_2003
             demanded = [name for name in demanded if name in in_any_case]
-            demanded += [name for name, start_type in ran.items() if start_type == "auto"]
+        demanded += [name for name, start_type in (ran or {}).items() if start_type == "auto"]
         if self.is_node:
             demanded.append(CLUSTER_SERVICE)
         return sorted(

@@ -198,13 +198,21 @@ def test_a_service_that_stops_during_the_update_of_the_next_server_is_started_at
 
         def stop_service(kind: str, facts: dict[str, Any]) -> None:
             if kind == "down" and facts["host"].name == "ex2":
-                first.services["MSExchangeRPC"].state = "stopped"
+                first.services["MSExchangeFastSearch"].state = "stopped"
 
         lab.world.observers.append(stop_service)
         run = lab.run()
         assert run.outcome == "done", run.record["problems"]
         assert installed_on(run) == ["ex1", "ex2"]
-        assert first.service_running("MSExchangeRPC")
+        assert first.service_running("MSExchangeFastSearch")
+
+        # No state file is needed for a service that every server needs.
+        first.services["MSExchangeRPC"].state = "stopped"
+        for run in (lab.run("verify"), lab.run()):
+            assert run.status == 2
+            assert "MSExchangeRPC" in str(run.record["problems"])
+        first.services["MSExchangeRPC"].start_type = "manual"
+        assert lab.run("verify").status == 0
 
 
 def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_again_at_the_end(tmp_path: Path) -> None:

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress import (
+    CLEARED,
     GATES,
     HEALTH_AFTER,
     LAST_VERSION,
@@ -92,6 +93,12 @@ def checked(
     return {"results": {"ex1": {HEALTH_AFTER: {"look": health}, LAST_VERSION: last}}}
 
 
+def cleared(started: str, **changes: str) -> dict[str, Any]:
+    run = checked(**changes)
+    run["results"]["ex1"][CLEARED] = {"results": [{"boot_time": f"{started}.500000+000"}]}
+    return run
+
+
 CLOSED = {"closed": True}
 CHECK_MODE = {"rehearsal": True}
 IDLE = {"plan": NO_CHANGES}
@@ -123,6 +130,8 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "the check has reported that service": (checked("not running", "stopped"), False),
         "Exchange 2003": (checked(state="stopped", build="7638"), False),
         "the run has stopped": ({**checked(state="stopped"), "ex2": FAILED}, False),
+        "Windows has restarted during the last hook": (cleared("20270105203000"), True),
+        "the service has been started since": (cleared("20270105200000", state="stopped"), False),
         "no health check": ({}, False),
     },
     "online_groups": {

@@ -163,6 +163,12 @@ def _other_services_in_lower_case() -> frozenset[str]:
     return frozenset(name.casefold() for name in _OTHER_SERVICES)
 
 
+def never_disabled_services() -> list[str]:
+    """Return the services that no server does without, if its role has them."""
+    names: list[str] = load_data("services_today.yml")["never_disabled"]
+    return names
+
+
 def lasting_services(services: Mapping[str, Service]) -> dict[str, Service]:
     """Return those of ``own_services`` that mail needs, or that run for as long as Windows does if they are enabled."""
     return {

@@ -21,8 +21,7 @@ from ...hosts.models import Service
 from ...hosts.session import Session
 from ...wording.durations import format_wait
 from ...wording.names import is_among
-from ..catalogue.builds import load_data
-from ..catalogue.modern_exchange import NOT_WAITED_FOR, ON_DEMAND_SERVICES, own_services
+from ..catalogue.modern_exchange import NOT_WAITED_FOR, ON_DEMAND_SERVICES, never_disabled_services, own_services
 from ..state_files.server_record import SERVICES, read_record
 from .running_installers import read_installer
 
@@ -61,7 +60,7 @@ def wait_before_return(session: Session, find: Find = read_installer) -> bool:
 
 def is_left_by_installer(services: Mapping[str, Service]) -> bool:
     """Return whether services are disabled that an installer disables, but never an administrator."""
-    never_disabled = load_data("services_today.yml")["never_disabled"]
+    never_disabled = never_disabled_services()
     return any(is_among(name, never_disabled) for name, service in services.items() if service.start_type == "disabled")
 
 

@@ -34,8 +34,7 @@ from ...hosts.failover import UP, FailoverCluster
 from ...hosts.registry_fields import Key
 from ...hosts.session import Session
 from ...wording.names import ByName
-from ..catalogue.builds import load_data
-from ..catalogue.modern_exchange import EDGE
+from ..catalogue.modern_exchange import EDGE, never_disabled_services
 from ..catalogue.request_values import STATES_KEY, parse_request
 from ..state_files.server_record import (
     DAG_LAYOUT,
@@ -198,7 +197,7 @@ def _seconds_since_end(session: Session, state_file: SavedMaintenance, keys: Map
         if ended_at is None:
             return None
         # A server does not work with the services that a running or failed installer has disabled.
-        services = session.services(load_data("services_today.yml")["never_disabled"]).values()
+        services = session.services(never_disabled_services()).values()
         if any(service.start_type == "disabled" for service in services):
             return None
         if state_file.get("apart") and not _is_in_cluster(session, state_file.get("name") or computer_name(session)):

@@ -20,14 +20,11 @@
       loop: "{{ exchange_roll_due_at_end.jobs }}" # The updates whose installers have ended
       register: exchange_roll_cleared
 
-    # Only a task that has waited for a restart has `boot_time`.
-    - name: Check the health again, if Windows has restarted on its own meanwhile
+    - name: Check the health again, if Windows has restarted since the check of the version
       ansible.builtin.include_tasks: health_after.yml
       vars:
         exchange_roll_checks_left: [] # The server has passed its other checks.
-      when:
-        - exchange_roll_cleared.results | selectattr('boot_time', 'defined') | list | length > 0
-        - exchange_roll_server.modern # Exchange 2013 or later
+      when: exchange_roll_due_at_end.checks_health
 
   rescue:
     - name: Record what went wrong

@@ -66,6 +66,7 @@
     exchange_roll_health: {}
     exchange_roll_health_after: {}
     exchange_roll_last_version: {}
+    exchange_roll_cleared: {}
     exchange_roll_verified: {}
     exchange_roll_resumed: {}
     exchange_roll_last_reading: {}
