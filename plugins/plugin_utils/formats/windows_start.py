@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import re
+from datetime import datetime, timedelta, timezone
 from typing import NamedTuple
 
 UPTIME_WRAP_SECONDS = 2**32 / 1000.0
@@ -20,6 +22,16 @@ class WindowsStart(NamedTuple):
     """Epoch seconds."""
     uptime: float | None = None
     """The seconds from the start to this reading, if they are known."""
+
+
+def parse_boot_time(value: str) -> WindowsStart | None:
+    """Return the start in a CIM date, such as ``20261122101500.500000+060``, or None for another text."""
+    match = re.match(r"\s*(\d{14})(?:\.(\d{1,6}))?(?:([+-])(\d{3}))?", value)
+    if not match:
+        return None
+    minutes = int(match[4] or 0) * (-1 if match[3] == "-" else 1)
+    moment = datetime.strptime(match[1], "%Y%m%d%H%M%S")
+    return WindowsStart(moment.replace(tzinfo=timezone(timedelta(minutes=minutes))).timestamp())
 
 
 def has_moved(earlier: WindowsStart, later: WindowsStart) -> bool:

@@ -11,9 +11,8 @@ serves as a stamp without an uptime, as in the files of releases up to 1.9.0.
 from __future__ import annotations
 
 import re
-from datetime import datetime, timedelta, timezone
 
-from ..formats.windows_start import WindowsStart, has_moved, is_restart
+from ..formats.windows_start import WindowsStart, has_moved, is_restart, parse_boot_time
 from .errors import Unreadable
 from .session import Session
 
@@ -22,12 +21,10 @@ _UPTIME = re.compile(r" uptime (\d{1,12})\s*\Z")
 
 def boot_epoch(value: str) -> float:
     """Return the epoch seconds of a boot time or a boot stamp. Raises Unreadable."""
-    match = re.match(r"\s*(\d{14})(?:\.(\d{1,6}))?(?:([+-])(\d{3}))?", value)
-    if not match:
+    start = parse_boot_time(value)
+    if start is None:
         raise Unreadable(f"{value!r} is not a WMI date")
-    minutes = int(match[4] or 0) * (-1 if match[3] == "-" else 1)
-    moment = datetime.strptime(match[1], "%Y%m%d%H%M%S")
-    return moment.replace(tzinfo=timezone(timedelta(minutes=minutes))).timestamp()
+    return start.at
 
 
 def boot_time_of(stamp: str) -> str:

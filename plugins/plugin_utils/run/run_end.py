@@ -12,8 +12,7 @@ from ..dag.manual_commands import failback_command
 from ..formats.checks import CheckResult
 from ..formats.health import StoresAtEnd
 from ..formats.states import StepName
-from ..formats.windows_start import WindowsStart, has_moved
-from ..hosts.boot_times import boot_epoch
+from ..formats.windows_start import WindowsStart, has_moved, parse_boot_time
 from ..rolling.data_format import Plan, Step
 from ..updates.lacking import why_still_lacking
 from ..updates.server_state import ServerState, describe_disabled, server_state
@@ -318,8 +317,8 @@ def _has_changed_since_health_check(hosts: Hosts) -> bool:
     later_starts = [
         row["boot_time"] for row in hosts.fact(hosts.name, CLEARED).get("results", ()) if "boot_time" in row
     ]
-    last_start = WindowsStart(boot_epoch([exchange["boot_time"], *later_starts][-1]))
-    if "booted" in health and has_moved(WindowsStart(health["booted"]), last_start):
+    last_start = parse_boot_time(later_starts[-1] if later_starts else exchange["boot_time"])
+    if last_start and "booted" in health and has_moved(WindowsStart(health["booted"]), last_start):
         return True
     running = [name for name, problem in (health["found"].get("services") or {}).items() if not problem]
     # Once the files are removed, the services in the check of the version have been dealt with.
