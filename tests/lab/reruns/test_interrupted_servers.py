@@ -170,8 +170,9 @@ def test_a_server_that_fails_its_own_check_is_returned_to_service_as_it_is(tmp_p
     estate = complete({**TWO, "hosts": {"s1": {"product": "2019"}}})
     with bench(estate, tmp_path) as lab:
         calls = [entry["call"] for entry in lab.run().calls]
-    number = next(at for at, call in enumerate(calls, 1) if "ServerWideOffline" in call and "Inactive" in call)
-    fault = {"controller": "run", "on": f"call {number + 3}", "do": "kill"}
+    offline = next(at for at, call in enumerate(calls, 1) if "ServerWideOffline" in call and "Inactive" in call)
+    next_task = next(at for at, call in enumerate(calls, 1) if at > offline and "server.json" not in call)
+    fault = {"controller": "run", "on": f"call {next_task}", "do": "kill"}
     with bench(estate, tmp_path / "killed", faults=[fault]) as lab:
         killed = lab.run()
         assert killed.killed
