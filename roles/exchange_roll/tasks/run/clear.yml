@@ -8,11 +8,6 @@
 
 - name: Remove the files that only a rerun would need
   block:
-    - name: Remove the approved plan that was left on the server
-      mailops.exchange.approved_plan:
-        state: absent
-      when: exchange_roll_saves_plan # Only a job of AWX saves its plan on the servers.
-
     - name: Remove the files that the installations left behind
       mailops.exchange.update_install:
         update: "{{ item }}"
@@ -20,11 +15,16 @@
       loop: "{{ exchange_roll_due_at_end.jobs }}" # The updates whose installers have ended
       register: exchange_roll_cleared
 
-    - name: Check the health again, if Windows has restarted since the check of the version
-      ansible.builtin.include_tasks: health_after.yml
+    # Ansible starts a process even for a task that it skips, so these share one include.
+    - name: Check the health again if Windows has restarted since the check of the version, and remove a saved plan
+      ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
+      loop: >- # The files to include, usually none. Only a job of AWX saves its plan on the servers.
+        {{ (['health_after.yml'] if exchange_roll_due_at_end.checks_health else [])
+           + (['run/clear_plan.yml'] if exchange_roll_saves_plan else []) }}
+      loop_control:
+        loop_var: exchange_roll_file
       vars:
         exchange_roll_checks_left: [] # The server has passed its other checks.
-      when: exchange_roll_due_at_end.checks_health
 
   rescue:
     - name: Record what went wrong
