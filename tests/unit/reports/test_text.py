@@ -57,3 +57,9 @@ def test_what_takes_long_is_written_later_with_all_that_came_since(monkeypatch: 
     assert written == [1, 2, 3, 4, 6]
     pace.catch_up()
     assert written == [1, 2, 3, 4, 6]
+
+    page = Pace(write, lambda call: call(), share, at_once=0)
+    takes = record_writer.AT_ONCE / 2
+    for changes in (7, 8):
+        page.request_write()
+    assert written[-1] == 7

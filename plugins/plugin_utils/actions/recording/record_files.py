@@ -47,7 +47,7 @@ class RecordFiles:
         self._record = playbook.record
         self._is_configured = is_configured
         self._record_pace = Pace(self._write_record, later)
-        self._page_pace = Pace(self._write_page, later, PAGE_SHARE)
+        self._page_pace = Pace(self._write_page, later, PAGE_SHARE, at_once=0)
         self._record_text = RecordText()
         self._written_record = ""
         self._written_plan_digest = ""

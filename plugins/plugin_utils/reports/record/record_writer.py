@@ -20,7 +20,7 @@ SHARE = 20
 """A slower record is written again after this multiple of its own time, so that it never takes more than a twentieth of
 the run."""
 PAGE_SHARE = 100
-"""The same for the page, which only shows the record, and takes longer the more servers a run has."""
+"""The same for the page, which only shows the record. It waits even if it is quick, because no rerun needs it."""
 _INDENT = "  "
 _REUSED_DEPTH = 2
 
@@ -80,12 +80,17 @@ class Pace:
     """Writes at once if that is quick. A slow file is written a little later, with everything added since."""
 
     def __init__(
-        self, write: Callable[[], None], later: Callable[[Callable[[], None]], None], share: int = SHARE
+        self,
+        write: Callable[[], None],
+        later: Callable[[Callable[[], None]], None],
+        share: int = SHARE,
+        at_once: float = AT_ONCE,
     ) -> None:
         """``write`` writes the file. ``later`` calls a function from its own thread when nothing else is running."""
         self._write = write
         self._later = later
         self._share = share
+        self._at_once = at_once
         self._next_write_at = 0.0
         self._timer: Timer | None = None
 
@@ -112,4 +117,4 @@ class Pace:
         started = time.thread_time()
         self._write()
         seconds = time.thread_time() - started
-        self._next_write_at = time.monotonic() + (self._share * seconds if seconds > AT_ONCE else 0.0)
+        self._next_write_at = time.monotonic() + (self._share * seconds if seconds > self._at_once else 0.0)
