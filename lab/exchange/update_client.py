@@ -86,7 +86,8 @@ class UpdateClient:
         if not lacking:
             return None
         newest = max(lacking, key=lambda each: int(each["build"].rpartition(".")[2]))
-        kb = newest.get("hotfix") or offer["kb"]
+        # If no source names its article, the offer keeps the lab's invented number.
+        kb = newest["hotfix"] if newest.get("hotfix", "").startswith("KB") else offer["kb"]
         return {**offer, "kb": kb, "title": offer["title"].replace(offer["kb"], kb)}
 
     def offer(self, kb: str, **more: Any) -> None:
