@@ -42,7 +42,7 @@ def _are_legacy_updates(update: str) -> set[bool]:
 
     The result is empty for an update that only a custom catalogue has.
     """
-    known = catalogue.load()
+    known = catalogue.builtin_updates()
     try:
         return {legacy_loader.is_legacy_update(known[key]) for key in update_keys(update, known)}
     except (HostError, KeyError):

@@ -12,6 +12,8 @@ import sys
 from contextlib import suppress
 from functools import cache
 from importlib import import_module
+from itertools import islice
+from types import SimpleNamespace
 
 from ansible.plugins.loader import connection_loader, filter_loader, lookup_loader, shell_loader, test_loader
 
@@ -24,6 +26,8 @@ RPC_IS_USED = "a host has the connection rpc"
 """A fact of the run. Only a worker learns a host's connection, which may be a template."""
 _IMPORTED_BY_WORKERS = "the modules that the workers have imported"
 _OWN_PACKAGE = __name__.rpartition(".actions.")[0]
+_INHERITED = SimpleNamespace(count=0)
+"""The number of modules at the last warm-up. ``sys.modules`` has later ones at its end."""
 
 
 def warm_up() -> None:
@@ -34,6 +38,7 @@ def warm_up() -> None:
         connection_loader.get("mailops.exchange.rpc", class_only=True)
     for name in sorted(_saved_imports(run_facts) - sys.modules.keys()):
         import_module(name)
+    _INHERITED.count = len(sys.modules)
     # What is loaded stays to the end. A search for garbage would copy its pages, which the workers share.
     gc.freeze()
 
@@ -45,7 +50,9 @@ def save_imports() -> None:
     """
     run_facts = RunFacts(temporary_folder())
     saved = _saved_imports(run_facts)
-    imported = {name for name in list(sys.modules) if name.startswith(_OWN_PACKAGE)}
+    # Reading the names of the inherited modules would copy their pages.
+    newest = list(islice(reversed(sys.modules), max(0, len(sys.modules) - _INHERITED.count)))
+    imported = {name for name in newest if name.startswith(_OWN_PACKAGE)}
     if not imported <= saved:
         run_facts.save(_IMPORTED_BY_WORKERS, "\n".join(saved | imported).encode())
 
@@ -71,6 +78,6 @@ def _load_common_parts() -> None:
         from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 
         Cipher(algorithms.AES(bytes(16)), modes.CBC(bytes(16))).encryptor()
-    catalogue.load()
+    catalogue.builtin_updates()
     # For a loop without items, ansible-core 2.21 reads the stack. The first reading resolves the paths of all modules.
     inspect.stack()

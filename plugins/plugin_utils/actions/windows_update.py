@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible.plugins.loader import action_loader
 
-from ..exchange.catalogue.load import load
+from ..exchange.catalogue.load import builtin_updates
 from ..formats.update import Update
 from ..updates.task_updates import WINDOWS_UPDATES
 
@@ -18,7 +18,7 @@ MODULE = "ansible.windows.win_updates"
 
 def is_called_by(update: Update) -> bool:
     """Return whether an update calls win_updates."""
-    return bool(update.get("client")) and update.get("client") == load()[WINDOWS_UPDATES]["client"]
+    return bool(update.get("client")) and update.get("client") == builtin_updates()[WINDOWS_UPDATES]["client"]
 
 
 def find_obstacle(update: Update, connection: Any) -> tuple[str, str] | None:

@@ -81,7 +81,7 @@ def all_releases(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
         security_updates.builtin_entries,
         security_updates._newest_by_cu,
         catalogue._builtin_file,
-        catalogue._builtin_updates,
+        catalogue.builtin_updates,
     )
     monkeypatch.delenv(last_release.VARIABLE)
     for each in caches:

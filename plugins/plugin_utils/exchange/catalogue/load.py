@@ -55,6 +55,7 @@ from .security_updates import with_defaults
 
 __all__ = [
     "CatalogueError",
+    "builtin_updates",
     "fill_command_line",
     "fill_folder",
     "load",
@@ -93,7 +94,7 @@ def load(
 
     known_keys = {key for source in sources for key in source.entries}
     choices = site_choices(source.entries for source in sources[1:])
-    updates: dict[str, Update] = {key: _shallow_copy(update) for key, update in _builtin_updates().items()}
+    updates: dict[str, Update] = {key: _shallow_copy(update) for key, update in builtin_updates().items()}
     for key in dict.fromkeys(key for source in sources[1:] for key in source.entries):
         sources_of_key = [source for source in sources if key in source.entries]
         entry: Any = {}
@@ -231,7 +232,7 @@ def _builtin_file() -> CatalogueFile:
 
 
 @cache
-def _builtin_updates() -> dict[str, Update]:
+def builtin_updates() -> Mapping[str, Update]:
     """Return the built-in entries, completed without any custom file. Callers must not change them."""
     builtin = _builtin_file()
     return {key: _complete(key, entry, set(builtin.entries)) for key, entry in builtin.entries.items()}

@@ -20,7 +20,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from ....exchange.catalogue.load import fill_command_line, fill_folder, load
+from ....exchange.catalogue.load import builtin_updates, fill_command_line, fill_folder
 from ....exchange.installer import confirmation
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import Call, OperatorOptions, ServerLost, stop_if_call_only, wait_for_operator
@@ -61,7 +61,7 @@ def newest_service_pack(updates: Sequence[Update]) -> Update | None:
 
 def has_own_extract(update: Update) -> bool:
     """Return whether the site has given the line that unpacks a service pack."""
-    built_in = load().get(update["id"])
+    built_in = builtin_updates().get(update["id"])
     return bool(update["extract"]) and (built_in is None or update["extract"] != built_in["extract"])
 
 
