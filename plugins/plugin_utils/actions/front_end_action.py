@@ -17,7 +17,7 @@ class FrontEndAction(HostAction):
         variables = self._task_variables
         if self._task.delegate_to:
             hosts = variables.get("hostvars", {})
-            variables = hosts[self._task.delegate_to] if self._task.delegate_to in hosts else {}  # noqa: SIM401
+            variables = hosts[self._task.delegate_to] if self._task.delegate_to in hosts else {}
         for known in (self._setting(variables, "front_end"), (variables.get(FACTS) or {}).get("front_end")):
             if isinstance(known, bool):
                 return known
