@@ -37,10 +37,8 @@ FORCE:
 
 # For .ci/run and .ci/release. conda-forge's Python runs the tests much faster than one without profile-guided optimization, such as
 # pyenv's. An environment with another Python is replaced, unless PYTHON=... is set, or this version cannot be had.
-NEWEST_PYTHON := 3.14
-
 newest-setup:
-	@[ -n "$${PYTHON:-}" ] || PYTHON=$$(scripts/install.sh python $(NEWEST_PYTHON)) || true; \
+	@[ -n "$${PYTHON:-}" ] || PYTHON=$$(scripts/install.sh python $$(<.python-version)) || true; \
 		$(MAKE) setup PYTHON="$${PYTHON:-}"
 
 kerberos: .venv/kerberos.ready .venv/pykerberos.ready # Compile what the tests with a real KDC need (Debian: libkrb5-dev, krb5-kdc, krb5-admin-server)

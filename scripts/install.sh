@@ -63,9 +63,8 @@ find_python() {
   done
 }
 
-# The newest Python is preferred, but 3.15 comes last: it needs another ansible-core, and the checks do not run on it.
-choose_python() { # sets $python
-  python=$(find_python | sed 's/^3\.15 /3.0 /' | sort -t. -k2,2nr -s | head -n 1 | cut -d' ' -f2-)
+choose_python() { # sets $python to the newest one
+  python=$(find_python | sort -t. -k2,2nr -s | head -n 1 | cut -d' ' -f2-)
   [ -z "$python" ] || return 0
   say "No usable Python: this needs CPython 3.11 to 3.15${PYTHON:+, and PYTHON=$PYTHON is none or does not start}."
   say "Looked for python3.15 down to python3.11, python3 and python on the PATH, in ~/.pyenv/versions and"

@@ -49,6 +49,7 @@ jobs:
             3.12
             3.13
             3.14
+            3.15
 
       - name: Install the Debian packages
         run: .ci/packages install

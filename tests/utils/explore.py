@@ -57,7 +57,7 @@ def long_cases(chance: Random) -> Iterator[Case]:
         yield Case("years", ("make", "year", f"NIGHT={night}", f"MONTHS={months}", f"DELAY={delay}"), 4 * months)
     for scenario in sorted(ROOT.glob("extensions/molecule/*/molecule.yml")):
         yield Case("molecule", ("make", "molecule", f"ARGS=-s {scenario.parent.name}"), 5)
-    for version in ("3.12", "3.13"):
+    for version in ("3.12", "3.13", "3.14"):
         yield Case("Pythons", ("make", f"python-{version}"), 15)
 
 

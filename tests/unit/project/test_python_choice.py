@@ -34,9 +34,9 @@ def choose(folder, minors, **variables):
 
 
 @pytest.mark.parametrize(
-    ("minors", "chosen"), [([15], "python3.15"), ([11, 15], "python3.11"), ([12, 14, 15], "python3.14")]
+    ("minors", "chosen"), [([11, 14, 15], "python3.15"), ([11, 14], "python3.14"), ([12, 16], "python3.12")]
 )
-def test_python_3_15_is_the_last_choice(tmp_path, minors, chosen):
+def test_the_newest_supported_python_is_chosen(tmp_path, minors, chosen):
     assert choose(tmp_path, minors) == chosen
 
 
