@@ -235,6 +235,8 @@ releases:
           The run then pages the operator, and waits before a virtual server comes
           to the node, before a hotfix, and before the next server.
       minor_changes:
+        - make install - a new control node gets Python 3.15 and ansible-core 2.22,
+          if that Python is installed. An upgrade keeps its Python.
         - DAG - the plan names a witness server that must not restart during the run.
           If the DAG has lost quorum, the change record says that the downtime is
           unknown.
@@ -307,4 +309,4 @@ releases:
       - the-screen.yml
       - true-record.yml
       - windows-update-failures.yml
-    release_date: '2027-01-05'
+    release_date: '2027-01-08'

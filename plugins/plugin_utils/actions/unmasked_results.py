@@ -31,10 +31,10 @@ from .custom_tasks.unreachable_tasks import WATCH
 from .results import hide
 
 try:
-    from ansible.module_utils.secrets import mask_secrets  # type: ignore[import-not-found]
+    from ansible.module_utils.secrets import mask_secrets  # type: ignore[import-not-found, unused-ignore]
 except ImportError:
 
-    def mask_secrets(value: str) -> str:
+    def mask_secrets(value: str) -> str:  # type: ignore[misc, unused-ignore]
         """Return the text unchanged: ansible-core 2.21 and earlier hide nothing by themselves."""
         return value
 
