@@ -159,6 +159,17 @@ def passwords_forgotten() -> Iterator[None]:
 
 
 @pytest.fixture(autouse=True)
+def secrets_forgotten() -> Iterator[None]:
+    """Keep ansible-core 2.22 from hiding one test's passwords, which may be single letters, in the next test."""
+    yield
+    secrets = sys.modules.get("ansible.module_utils._internal._secrets")
+    if secrets and (masker := secrets._secret_masker)._secrets:
+        masker._matcher = type(masker._matcher)()
+        for known in (masker._secrets, masker._forms, masker._json_forms):
+            known.clear()
+
+
+@pytest.fixture(autouse=True)
 def saved_results_removed() -> Iterator[None]:
     """Remove the results that runs in this process have saved, as the end of ansible-playbook does."""
     yield

@@ -16,6 +16,13 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 
 
+class _WithoutRetries(WSMan):
+    """Shows a broken connection. pypsrp would ask for the output again."""
+
+    def invoke(self, *arguments, retries_on_read_timeout=0, **options):
+        return super().invoke(*arguments, **options)
+
+
 def make(faults: list[dict[str, Any]] | None = None, **settings: Any) -> Lab:
     """Return a lab with one host. It does not wait unless a setting says otherwise."""
     return Lab(complete({"speed": 0, "hosts": {"mbx1": None, "mbx2": None}, **settings}), faults)
@@ -26,7 +33,7 @@ def wsman(lab: Lab, user: str = r"CONTOSO\exadmin", password: str | None = None,
     host = lab.world.hosts["mbx1"]
     settings = {"port": host.port, "ssl": False, "auth": "ntlm", "no_proxy": True, **options}
     secret = lab.password("exadmin") if password is None else password
-    return WSMan(host.address, username=user, password=secret, **settings)
+    return _WithoutRetries(host.address, username=user, password=secret, **settings)
 
 
 @contextmanager

@@ -21,17 +21,21 @@ from ...support.sessions.wire_clients import make
 
 @pytest.mark.ci
 @pytest.mark.parametrize("product", ["2003", "2019"])
-@pytest.mark.parametrize("instead", [soap.timed_out(), Reset(), soap.profile_unloaded(), soap.invalid_xml()])
+@pytest.mark.parametrize(
+    ("instead", "requests_per_shell"),
+    # pypsrp itself asks twice more if the profile was unloaded.
+    [(soap.timed_out(), 1), (Reset(), 1), (soap.profile_unloaded(), 3), (soap.invalid_xml(), 1)],
+)
 @pytest.mark.parametrize("times", [1, 2])
 def test_another_shell_is_opened_once(
-    monkeypatch: pytest.MonkeyPatch, product: str, instead: Exception, times: int
+    monkeypatch: pytest.MonkeyPatch, product: str, instead: Exception, requests_per_shell: int, times: int
 ) -> None:
     create, asked = Operations._create, []
 
     def answer(self: Operations, message: soap.Message, user: str) -> bytes:
         asked.append(message)
         found = create(self, message, user)
-        if len(asked) <= times:
+        if len(asked) <= times * requests_per_shell:
             raise instead
         return found
 
@@ -43,7 +47,7 @@ def test_another_shell_is_opened_once(
         else:
             with pytest.raises(Unreachable):
                 session.run("echo there", changes=False)
-    assert len(asked) == 2
+    assert len(asked) == requests_per_shell + (1 if times == 1 else requests_per_shell)
 
 
 def refuse_once(monkeypatch, operation, fault):

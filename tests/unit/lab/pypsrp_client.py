@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import ExitStack
 from typing import Any
-from xml.etree import ElementTree
 
 from pypsrp.complex_objects import PSInvocationState
 from pypsrp.powershell import PowerShell, RunspacePool
@@ -19,8 +18,8 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange_site im
 
 
 def listed(value: Any) -> list[str]:
-    """Return the items of a typed list, which pypsrp leaves as XML."""
-    return [each.findtext("{*}ToString") or str(each.text) for each in ElementTree.fromstring(value.property_sets[0])]
+    """Return the items of a typed list as texts."""
+    return [str(each) for each in value.property_sets[0]]
 
 
 def invoke(site: Site, cmdlet: str, user: str = ADMIN, path: str = "PowerShell", **parameters: Any) -> PowerShell:

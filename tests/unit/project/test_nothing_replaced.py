@@ -21,12 +21,12 @@ GUARDED_OUTPUT = {
 # It needs its own process, because this one has already imported the collection.
 COMPARE = r"""
 import sys
+import types
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor  # The module adds each at its first use.
 from contextlib import suppress
 from importlib import import_module
 from multiprocessing import get_context
 from pathlib import Path
-from types import ModuleType
 
 import ansible.cli  # Without it the collection takes this for a program that only reads documentation.
 from ansible.plugins.loader import filter_loader, init_plugin_loader, lookup_loader, shell_loader, test_loader
@@ -51,7 +51,7 @@ def list_attributes():
         for key, value in found[name].items():
             if isinstance(value, dict):
                 found[f"{name}.{key}[]"] = value.copy()
-            elif hasattr(value, "__dict__") and not isinstance(value, ModuleType):
+            elif hasattr(value, "__dict__") and not isinstance(value, types.ModuleType):
                 found[f"{name}.{key}"] = dict(vars(value))
     return found
 
@@ -79,6 +79,8 @@ for owner, attributes in before.items():
     # What is new in a table replaces nothing, and re forgets patterns by itself.
     is_table, now = owner.endswith("[]"), after.get(owner, {})
     for name in () if owner.startswith("re._cache") else attributes if is_table else attributes | now:
+        if isinstance(attributes.get(name), getattr(types, "LazyImportType", ())):
+            continue  # Python 3.15 replaces a lazy import at its first use.
         # Python 3.14 saves the annotations of a class when somebody asks for them.
         if attributes.get(name, missing) is not now.get(name, missing) and not str(name).startswith("__annotat"):
             print(owner, name)
