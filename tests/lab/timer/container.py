@@ -146,7 +146,8 @@ def _init_of(nspawn: subprocess.Popen[bytes]) -> int:
 
 
 def _make_file_system(root: Path, environment: Mapping[str, str]) -> None:
-    for folder in ("usr", "etc/systemd/system", "etc/pam.d", "programs", "opt", "srv", f"home/{ACCOUNT}"):
+    # Python may lie below /root, which systemd-nspawn would close to the account.
+    for folder in ("usr", "etc/systemd/system", "etc/pam.d", "programs", "opt", "root", "srv", f"home/{ACCOUNT}"):
         (root / folder).mkdir(parents=True)
     for link in ("bin", "sbin", "lib", "lib64"):
         (root / link).symlink_to(f"usr/{link}")

@@ -80,8 +80,11 @@ class Site:
 
     def variables(self):
         """Return the variables of each host, as a command without options gets them."""
-        status, output, errors = self.run("ansible-inventory", "--list")
+        # On the terminal, ansible-core 2.22 hides the password.
+        listing = self.home / "variables.json"
+        status, _output, errors = self.run("ansible-inventory", "--list", "--output", listing)
         assert status == 0, errors
+        output = listing.read_text(encoding="utf-8")
         return json.loads(output, object_hook=lambda each: each.get("__ansible_unsafe", each))["_meta"]["hostvars"]
 
     def files(self):
