@@ -51,7 +51,7 @@ class Session:
     def send(self, target: str, data: bytes) -> None:
         """Forward data from a client."""
         text = base64.b64encode(data).decode()
-        self._write(f"<Data Stream='Default' PSGuid='{target.lower() or NOBODY}'>{text}</Data>")
+        self._deliver("Data", target, f"<Data Stream='Default' PSGuid='{target.lower() or NOBODY}'>{text}</Data>")
 
     def stop(self, target: str) -> None:
         """End a pipeline."""
@@ -63,13 +63,21 @@ class Session:
             self._connection.shutdown(socket.SHUT_RDWR)
 
     def _ask(self, kind: str, target: str) -> None:
-        self._write(f"<{kind} PSGuid='{target.lower() or NOBODY}' />")
-        with self.changed:
-            self.changed.wait_for(lambda: (f"{kind}Ack", target) in self._acknowledged or self.gone, _LIMIT)
+        self._deliver(kind, target, f"<{kind} PSGuid='{target.lower() or NOBODY}' />")
 
-    def _write(self, line: str) -> None:
+    def _deliver(self, kind: str, target: str, line: str) -> None:
+        """Write a line, and wait for its acknowledgement.
+
+        PowerShell hands each line to a pool of threads [V: its OutOfProcServerMediator.cs]. Without the wait, the input
+        of a pipeline could overtake the message that creates the pipeline, and be lost.
+        """
+        acknowledgement = f"{kind}Ack", target
+        with self.changed:
+            self._acknowledged.discard(acknowledgement)
         with suppress(OSError):
             self._connection.sendall(line.encode() + b"\n")
+        with self.changed:
+            self.changed.wait_for(lambda: acknowledgement in self._acknowledged or self.gone, _LIMIT)
 
     def _listen(self) -> None:
         with suppress(OSError), self._connection, self._connection.makefile("rb") as lines:
