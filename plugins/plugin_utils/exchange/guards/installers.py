@@ -16,7 +16,7 @@ from ..installer import broken_jobs, ended_jobs, task_update_progress
 from ..installer.setup_job import SetupJob
 from ..maintenance.installer_wait import wait_before_return, wait_for_installers
 from ..maintenance.running_installers import IN_PROGRESS_KEY, in_progress_command, read_installer
-from ..state_files.server_record import TASKS, commands_to_prefetch
+from ..state_files.server_record import MAINTENANCE, TASKS, commands_to_prefetch
 
 Jobs = list[tuple[str, SetupJob, JobState]]
 
@@ -37,10 +37,13 @@ def wait_until_idle(
         with suppress(Refused, Unreadable):
             lines = [
                 ended_jobs.list_jobs_command(session),
-                *([broken_jobs.list_marks_command(session)] if to_return else []),
                 *commands_to_prefetch(session, TASKS),
                 in_progress_command(session),
             ]
+            if to_return:
+                # A prefetched answer is used once, and the guard of the return reads the marks twice.
+                lines += [broken_jobs.list_marks_command(session)] * 2
+                lines += commands_to_prefetch(session, MAINTENANCE)
             session.ask_ahead(lines, values=[IN_PROGRESS_KEY, *keys], services=services)
             jobs[:] = read_jobs(session)
             if running := running_updates(jobs):

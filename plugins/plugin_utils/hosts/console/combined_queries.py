@@ -48,10 +48,10 @@ def prefetch(
     names: Sequence[str],
 ) -> None:
     """Store the outputs of queries in the session. If they cannot be separated, each is sent when it is needed."""
-    line_counts = Counter([*lines, *registry.lines_for(values, trees, subkeys), *services.lines_for(names)])
+    registry_lines = registry.lines_for(values, trees, subkeys)
+    line_counts = Counter([*lines, *registry_lines, *services.lines_for(names)])
     session.prefetched.clear()
     with suppress(Unreadable):
-        outputs = session.run_all(list(line_counts), timeout=900)
-        session.prefetched.update(
-            {line: [output] * line_counts[line] for line, output in zip(line_counts, outputs, strict=True)}
-        )
+        outputs = dict(zip(line_counts, session.run_all(list(line_counts), timeout=900), strict=True))
+        session.prefetched.update({line: [output] * line_counts[line] for line, output in outputs.items()})
+        registry.note_answers(session, [outputs[line] for line in registry_lines])
