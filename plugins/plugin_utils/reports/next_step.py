@@ -430,7 +430,7 @@ def _step_to_return(lead: str, servers: Sequence[str], situation: Situation, *, 
     elif situation.is_approved:
         if can_return_alone:
             return return_alone
-        return NextStep(lead, PLAN, limit, remark=_NEEDS_NEW_PLAN)
+        return _step_to_plan(lead, limit, situation)
     return NextStep(lead, APPLY, limit, remark=_further_updates(servers, limit, situation))
 
 
@@ -490,6 +490,9 @@ def _step_for_cause(situation: Situation) -> NextStep | None:
     ):
         return step
 
+    if cause is Cause.PROBLEM and situation.playbook == APPLY and situation.is_approved and situation.lacks_approval:
+        return _step_to_plan("To make a new plan for approval,", None, situation)
+
     if cause is Cause.PROBLEM and (unfinished := situation.unfinished_elsewhere):
         lead = f"To finish the installation on {summarise_names(unfinished)} first,"
         return _step_to_return(lead, unfinished, situation, needs_update=True)
@@ -536,6 +539,11 @@ def _step_for_failing_web(situation: Situation) -> NextStep | None:
     return NextStep(lead, REINSTALL, situation.to_reinstall)
 
 
+def _step_to_plan(lead: str, limit: Sequence[str] | None, situation: Situation) -> NextStep:
+    """Return the step that makes a new plan, which the digest of the approved one would refuse."""
+    return NextStep(lead, PLAN, limit, _without_digest(situation), remark="" if limit is None else _NEEDS_NEW_PLAN)
+
+
 def _step_to_plan_reinstall(lead: str, limit: Sequence[str] | None, situation: Situation) -> NextStep:
     remark = "this only shows its plan, which needs an approval of its own"
     return NextStep(lead, REINSTALL, limit, _without_digest(situation), check_mode=True, remark=remark)
@@ -558,7 +566,7 @@ def _step_for_broken_partners(situation: Situation) -> NextStep:
     servers = situation.update_first
     lead = f"The update may repair the web pages of {summarise_names(servers)}. To begin there,"
     if situation.is_approved:
-        return NextStep(lead, PLAN, servers, remark=_NEEDS_NEW_PLAN)
+        return _step_to_plan(lead, servers, situation)
     return NextStep(lead, SAME, servers, to_confirm=situation.to_confirm, remark="the other servers stay due")
 
 

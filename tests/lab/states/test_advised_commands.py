@@ -105,6 +105,23 @@ def test_other_servers_than_the_approved_ones(tmp_path: Path, approved: str, typ
         assert operator.obey(screen).run.status == 0
 
 
+@pytest.mark.parametrize("in_inventory", [False, True], ids=["typed", "inventory"])
+def test_a_digest_that_is_no_longer_valid_leads_to_a_new_plan(tmp_path: Path, in_inventory: bool) -> None:
+    outdated = "a" * 64
+    with operator_of(SINGLE, tmp_path) as operator:
+        if in_inventory:
+            variables = operator.lab._inventory["all"]["children"]["exchange_servers"]["vars"]
+            variables["mailops_exchange_approved_plan"] = outdated
+        refused = operator.type("apply" if in_inventory else f"apply -e approved_plan={outdated}")
+        assert refused.run.outcome == "refused"
+        assert refused.command == ("plan -e mailops_exchange_approved_plan=" if in_inventory else "plan")
+
+        planned = operator.obey(refused)
+        assert planned.run.status == 0
+        assert "approved_plan" not in planned.command
+        assert operator.type(f"apply -e approved_plan={planned.run.plan['digest']}").run.outcome == "done"
+
+
 @pytest.mark.explore(release=["verify", "apply --limit n2"])
 @pytest.mark.parametrize("typed", ["verify", "verify --limit s1", "apply --limit n2"])
 def test_an_interrupted_node_is_advised_with_its_cluster_alone(tmp_path: Path, typed: str) -> None:

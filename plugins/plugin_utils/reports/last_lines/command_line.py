@@ -68,17 +68,17 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
     if begins_next_update or follows_update or step.playbook == CONFIRM:
         # A confirmation is for one update, and was true before it.
         dropped_variables.append("stated")
-    makes_new_plan = step.playbook == PLAN and step.limit is not None
+    makes_new_plan = step.playbook == PLAN and not step.is_routine
     if makes_new_plan or begins_next_update or (step.playbook == REINSTALL) != (typed_playbook == REINSTALL):
         # That is the digest of another plan.
         dropped_variables += DIGEST_VARIABLES
     typed_digests = _values_of(arguments, DIGEST_VARIABLES)
-    if step.playbook == VERIFY:
+    if step.playbook == VERIFY or makes_new_plan:
         # A typed digest only has to be left out.
         left_out = [name for name in step.variables if typed_digests.get(name)]
         dropped_variables += left_out
         step = replace(step, variables={name: value for name, value in step.variables.items() if name not in left_out})
-    elif typed_playbook in (VERIFY, REINSTALL):
+    elif typed_playbook in (VERIFY, REINSTALL, PLAN):
         # The inventory's digest was turned off for reading, and must not stay off for a change.
         dropped_variables += [name for name, digest in typed_digests.items() if not digest]
     if step.playbook == CONFIRM:
