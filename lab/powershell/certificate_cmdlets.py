@@ -66,6 +66,7 @@ def _get_transport_service(organization: Organization, here: Server, parameters:
         properties = {
             "Name": server.name.upper(),
             "InternalTransportCertificateThumbprint": server.certificate_for("SMTP"),
+            "MessageTrackingLogEnabled": server.tracks_messages,
             "Identity": entry,
             "DistinguishedName": entry.properties["DistinguishedName"],
             "IsValid": True,

@@ -96,6 +96,8 @@ class Server:
     takes_mail: bool = True
     """True if transport accepts new messages. A new component state applies from the next start of the service."""
     tells_queues: bool = True
+    tracks_messages: bool = True
+    """Value of MessageTrackingLogEnabled."""
     certificates: list[Certificate] = field(default_factory=list)
     mitigations: list[str] = field(default_factory=list)
     """Mitigations that the mitigation service has applied."""

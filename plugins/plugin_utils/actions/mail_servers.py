@@ -49,6 +49,8 @@ class MailServer:
     """Its Pickup folder."""
     mailbox: str = ""
     """The address of a mailbox that Exchange keeps for itself."""
+    mailbox_server: str = ""
+    """Since Exchange 2013: the server that delivers to that mailbox, and logs the delivery."""
     why_no_mailbox: str = "no system mailbox is known"
     why_no_mail: str = ""
     """Why it takes no mail at all."""
@@ -136,4 +138,9 @@ def with_health_mailbox(session: Session, server: MailServer, shell: ExchangeShe
         mailbox = health_mailbox.find_health_mailbox(shell, own_databases or health_mailbox.all_databases(shell))
     except HostError as error:
         return replace(server, why_no_mailbox=f"no health mailbox can be read: {error.message}")
-    return replace(server, mailbox=mailbox, why_no_mailbox="no mounted database has a health mailbox")
+    return replace(
+        server,
+        mailbox=mailbox.address,
+        mailbox_server=mailbox.server,
+        why_no_mailbox="no mounted database has a health mailbox",
+    )

@@ -188,6 +188,15 @@ def test_a_limit_leads_past_a_server_without_mail_only_after_the_cure(tmp_path: 
         assert installed == ["mbx1", "mbx2"]
 
 
+@pytest.mark.release
+@pytest.mark.parametrize("member", ["ex1", "ex2"])
+def test_a_dag_is_updated_although_one_member_has_no_message_tracking(tmp_path: Path, member: str) -> None:
+    with lab_of(tmp_path, DAG) as (lab, installed):
+        administrator.server(lab, member).tracks_messages = False
+        assert lab.run().outcome == "done"
+    assert sorted(installed) == ["ex1", "ex2"]
+
+
 def test_the_site_may_go_on_without_mail(tmp_path: Path) -> None:
     stays = breaking_mail(SERVERS, after="install")[0]
     with lab_of(tmp_path, SERVERS, stays, settings={"mailops_exchange_mail_failure": "continue"}) as (lab, _installed):

@@ -398,6 +398,33 @@ def test_a_message_that_can_no_longer_be_traced_is_a_failure(dag: Lab) -> None:
         assert with_shell(dag, "ex1", before={"ex1": DELIVERED})["mail"][0]["result"] == "lost"
 
 
+def turn_tracking_off(lab: Lab, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    (organization,) = lab.organizations.values()
+    monkeypatch.setattr(organization.find(name), "tracks_messages", False)
+
+
+@pytest.mark.parametrize(
+    ("tested", "without_tracking", "result"),
+    [("ex1", "EX1", "through"), ("ex2", "EX1", "through"), ("ex1", "EX2", "delivered"), ("ex2", "EX2", "delivered")],
+)
+def test_a_member_without_message_tracking_fails_no_server(
+    dag: Lab, monkeypatch: pytest.MonkeyPatch, tested: str, without_tracking: str, result: str
+) -> None:
+    turn_tracking_off(dag, without_tracking, monkeypatch)
+    after = with_shell(dag, tested, before={tested: DELIVERED})
+    assert not after["failed"]
+    assert after["mail"][0]["result"] == result
+
+
+@pytest.mark.parametrize(("without_tracking", "result"), [("EX1", "stuck"), ("EX2", "lost")])
+def test_a_member_without_message_tracking_hides_no_failure_that_the_other_one_shows(
+    dag: Lab, monkeypatch: pytest.MonkeyPatch, without_tracking: str, result: str
+) -> None:
+    turn_tracking_off(dag, without_tracking, monkeypatch)
+    add_fault(dag.world.hosts["ex2"], "mail", "stay")
+    assert with_shell(dag, "ex2", before={"ex2": DELIVERED})["mail"][0]["result"] == result
+
+
 def test_the_error_of_get_mailbox_is_the_reason_why_nothing_is_tested(dag: Lab) -> None:
     with failing_cmdlet(dag.world, "Get-Mailbox"):
         (row,) = with_shell(dag, "ex1", before={})["mail"]

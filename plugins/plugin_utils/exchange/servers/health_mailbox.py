@@ -10,9 +10,18 @@ Monitoring Mailboxes"]. That it takes mail from anybody is [U]. If it does not, 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
+
+
+class HealthMailbox(NamedTuple):
+    """A health mailbox. Both texts are empty if there is none."""
+
+    address: str = ""
+    server: str = ""
+    """The server on which its database is mounted."""
 
 
 def databases_of(shell: ExchangeShell, server: str) -> list[Answer]:
@@ -26,12 +35,13 @@ def all_databases(shell: ExchangeShell) -> Iterator[Answer]:
         yield from shell.read("Get-MailboxDatabase", Identity=database["Name"], Status=True)
 
 
-def find_health_mailbox(shell: ExchangeShell, databases: Iterable[Answer]) -> str:
-    """Return the address of a health mailbox in the first mounted database that has one, or "". Raises HostError."""
+def find_health_mailbox(shell: ExchangeShell, databases: Iterable[Answer]) -> HealthMailbox:
+    """Return a health mailbox in the first mounted database that has one. Raises HostError."""
     for database in databases:
         if database.value("Mounted"):
             # Without IgnoreDefaultScope, only the mailboxes in the account's own domain are found [V, Get-Mailbox].
             mailboxes = shell.read("Get-Mailbox", Monitoring=True, Database=database["Name"], IgnoreDefaultScope=True)
             if mailboxes:
-                return str(min(mailbox["PrimarySmtpAddress"] for mailbox in mailboxes))
-    return ""
+                address = min(mailbox["PrimarySmtpAddress"] for mailbox in mailboxes)
+                return HealthMailbox(address, database.value("Server", ""))
+    return HealthMailbox()

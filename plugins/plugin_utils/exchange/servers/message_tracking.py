@@ -17,11 +17,12 @@ from dataclasses import dataclass, field
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
+from ...hosts.errors import HostError
 from ...wording.servers import short
 
 DELIVERED = "delivered"
 RETURNED = "returned"
-LEFT_ORGANIZATION = "through"
+HANDED_ON = "through"
 _DELIVERY_EVENTS = ("DELIVER", "DUPLICATEDELIVER")
 _FAILURE_EVENTS = ("FAIL", "BADMAIL", "DROP", "POISONMESSAGE")
 _SENT = "SEND"
@@ -41,18 +42,17 @@ class Trail:
     first: str
     visited: list[str] = field(default_factory=list)
     """Servers that have had the message."""
-    _servers: list[str] = field(default_factory=list)
+    _servers: dict[str, bool] = field(default_factory=dict)
 
     def final_result(self) -> tuple[str, str] | None:
         """Return the result and its reason or place, or None while the message is in transit. Raises HostError.
 
-        ``through``: the message has left the organisation.
+        ``through``: the message has left the organisation, or a server without message tracking has taken it.
         """
         if not self._servers:
-            names = [short(service["Name"]) for service in self.shell.read("Get-TransportService")]
-            self._servers = sorted(names, key=lambda name: name != short(self.first))
+            self._servers = _read_tracking(self.shell)
 
-        servers_to_ask = list(self.visited or self._servers)
+        servers_to_ask = list(self.visited) or sorted(self._servers, key=lambda name: name != short(self.first))
         asked_servers: set[str] = set()
         while servers_to_ask:
             name = servers_to_ask.pop(0)
@@ -69,14 +69,16 @@ class Trail:
                 return final
             if external_sends := [row for row in rows if row["EventId"].upper() == _SENT_EXTERNALLY]:
                 return (
-                    LEFT_ORGANIZATION,
+                    HANDED_ON,
                     f"handed to {short(external_sends[0].value('ServerHostname')) or 'a server elsewhere'}",
                 )
 
             next_hops = [short(row.value("ServerHostname")) for row in rows if row["EventId"].upper() == _SENT]
             for target in filter(None, next_hops):
                 if target not in self._servers:
-                    return LEFT_ORGANIZATION, f"handed to {target}"
+                    return HANDED_ON, f"handed to {target}"
+                if not self._servers[target]:
+                    return HANDED_ON, f"handed to {target}, whose message tracking is off"
                 if target not in asked_servers:
                     servers_to_ask.insert(0, target)
         return None
@@ -87,6 +89,22 @@ class Trail:
             rows = self.shell.read("Get-MessageTrackingLog", Server=server, MessageId=self.message)
             return [row for row in rows if not row["EventId"].upper().startswith(_SHADOW)]
         return []
+
+
+def _read_tracking(shell: ExchangeShell) -> dict[str, bool]:
+    """Return for each transport server whether it keeps tracking logs, as it does by default. Raises HostError.
+
+    An administrator can turn that off for one server [V, Microsoft's "How to Configure Message Tracking"].
+    """
+    services = shell.read("Get-TransportService")
+    return {short(service["Name"]): service.value("MessageTrackingLogEnabled", True) for service in services}
+
+
+def is_tracking_off(shell: ExchangeShell, server: str) -> bool:
+    """Return whether a server is known to keep no tracking logs."""
+    with suppress(HostError):
+        return not _read_tracking(shell).get(short(server), True)
+    return False
 
 
 def try_search(shell: ExchangeShell, server: str) -> None:

@@ -165,7 +165,7 @@ function Get-ExchangeCertificate {
 }
 function Get-TransportService {
     [CmdletBinding()] param([Parameter(Position = 0)][string]$Identity, [string]$DomainController)
-    foreach ($name in Chosen $Identity) { [pscustomobject]@{ Name = $name; InternalTransportCertificateThumbprint = '8BFE' } }
+    foreach ($name in Chosen $Identity) { [pscustomobject]@{ Name = $name; InternalTransportCertificateThumbprint = '8BFE'; MessageTrackingLogEnabled = $true } }
 }
 function Get-Mailbox {
     [CmdletBinding()] param([switch]$Monitoring, [string]$Database, [switch]$IgnoreDefaultScope)
