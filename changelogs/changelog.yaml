@@ -135,14 +135,11 @@ releases:
         - DAG - after a refused lossless switchover, the run reads whether Exchange
           has failed over by itself. Its advice no longer promises that Safety Net
           delivers lost messages again, and says to keep the dead member's disks.
+        - DAG - after a stop, a database that no server of the run could read is listed
+          as unknown if its DAG has lost mail.
         - DAG - if a member dies while another one is in maintenance mode, the run
           waits ten minutes for its restart, and then lets the other member take over.
           Users could be without mail for two hours.
-        - Exchange 2013 and later - the health check compares all automatic services
-          of Exchange, and is repeated if Windows restarts or one of them stops before
-          the run ends. A run could end ``done`` without ``MSExchangeRPC``. ``apply``
-          and ``verify`` now also fail if that service, ``MSExchangeRepl``, ``MSExchangeServiceHost``
-          or ``W3SVC`` is automatic and was stopped before.
         - DAG - no installation starts on a member whose copy could replace the active
           copy of a dead member, and no database is switched over for an update that
           another member's absence prevents. Bring that member back, and rerun.
@@ -151,6 +148,12 @@ releases:
           that do not mount. Enlarge the log.
         - Exchange 2003 and earlier - another product's service that has stopped with
           Exchange is started again, except on cluster nodes.
+        - Exchange 2013 and later - the health check compares all automatic services
+          of Exchange, and is repeated if Windows restarts before the run ends. A
+          service that stops later without a restart gets a follow-up task. A run
+          could end ``done`` without ``MSExchangeRPC``. ``apply`` and ``verify`` now
+          also fail if that service, ``MSExchangeRepl``, ``MSExchangeServiceHost``
+          or ``W3SVC`` is automatic and was stopped before.
         - The service of a cluster resource is not stopped as an interfering one,
           which made its group fail over.
         - apply - a DAG member that moves no mail no longer passes because port 25
@@ -169,8 +172,13 @@ releases:
         - apply - a rerun whose steps are not the approved ones, or whose approved
           plan is lost, finishes the cluster node that has begun and brings its virtual
           server online, before it refuses the rest.
+        - apply - a rerun without a valid approval, or after the window, brings a
+          virtual server online that a killed run has left offline on the old node,
+          and does not update that node.
         - apply - an operator's Setup that died unreported, or crashed while the System
           log was full, no longer ends with ``done``.
+        - apply - if the approved digest is not that of the plan, the last line leads
+          to a new plan, instead of repeating the refused command.
         - apply - no update begins before the maintenance window if the control node's
           clock is set back, or after it if the window ends during the hooks before
           a wave.
@@ -220,11 +228,6 @@ releases:
         - windows-updates - a server's update stops after 100 failed calls of Windows
           Update, also if others succeed between them. Ansible could otherwise reach
           its limit of nested includes, and end without the rescue.
-        - DAG - after a stop, a database that no server of the run could read is listed
-          as unknown if its DAG has lost mail.
-        - apply - a rerun without a valid approval, or after the window, brings a
-          virtual server online that a killed run has left offline on the old node,
-          and does not update that node.
       major_changes:
         - apply - mail flow is tested without any setting. Each server gets a message
           through its Pickup folder and one by SMTP, before the first change and after
@@ -235,14 +238,14 @@ releases:
           The run then pages the operator, and waits before a virtual server comes
           to the node, before a hotfix, and before the next server.
       minor_changes:
-        - make install - a new control node gets Python 3.15 and ansible-core 2.22,
-          if that Python is installed. An upgrade keeps its Python.
         - DAG - the plan names a witness server that must not restart during the run.
           If the DAG has lost quorum, the change record says that the downtime is
           unknown.
         - Several messages now say what to do, and the terminal no longer shows the
           ids of the plan's rules beside a problem. The source of a known error is
           in plain words.
+        - apply - searches Windows Update again at its end if an update of Exchange
+          was offered, or if a rerun could not search first.
         - apply - searches Windows Update before it plans the newest security update,
           as ``ready`` and ``verify`` do.
         - apply - the question before the wait for a maintenance window shows the
@@ -260,14 +263,14 @@ releases:
         - exchange_info - returns the number of a hotfix's later release in ``release_numbers``.
         - mail_test - ``recipient`` is optional. ``state=baseline`` and ``before``
           compare mail flow before and after an update.
+        - make install - a new control node gets Python 3.15 and ansible-core 2.22,
+          if that Python is installed. An upgrade keeps its Python.
         - ready, plan - a name in ``mailops_exchange_keep_services`` that no server
           has gets a warning.
         - servers - the working folder ``C:\mailops`` of versions before 1.0.0 is
           still read. Its announced end is withdrawn.
         - timer - proposes to read Microsoft's current builds if its runs ask for
           the newest update.
-        - apply - searches Windows Update again at its end if an update of Exchange
-          was offered, or if a rerun could not search first.
       release_summary: 'Exit code 0 means that every server has the update, and a
         Setup up to Exchange 2003 counts only with a proof of its success. Mail
 
@@ -290,10 +293,10 @@ releases:
           ``prepare_parts`` and ``finish_parts``, and the former names of internal
           modules are gone.
       security_fixes:
-        - settings - no template in the ``group_vars`` and ``host_vars`` next to an
-          importing playbook is evaluated any more.
         - Edge Transport - the mail scanner keeps running, because mail passed unscanned
           after a restart.
+        - settings - no template in the ``group_vars`` and ``host_vars`` next to an
+          importing playbook is evaluated any more.
     fragments:
       - dag.yml
       - digests-and-text-files.yml

@@ -64,7 +64,9 @@ class End(TypedDict):
     stores: StoresAtEnd | None
     """For the check of its stores and virtual servers. None if they are not checked."""
     checks_health: bool
-    """Since Exchange 2013: the last reading shows that the server has changed since its health check."""
+    """Since Exchange 2013: the last reading shows that Windows has restarted since the server's health check."""
+    stopped_services: str
+    """The follow-up task for services that have stopped since that check. Somebody may have stopped them on purpose."""
     online_groups: list[str]
     """The cluster groups that have to be online still."""
     in_directory: dict[str, int | str | None]
@@ -160,7 +162,8 @@ def due_at_end(
         "complete": is_complete,
         "version": _expected_version(hosts) if is_complete and not rehearsal else {},
         "stores": stores_at_end(hosts) if is_complete and not rehearsal else None,
-        "checks_health": is_complete and _has_changed_since_health_check(hosts),
+        "checks_health": is_complete and _has_restarted_since_health_check(hosts),
+        "stopped_services": _describe_services_stopped_since(hosts),
         "online_groups": _groups_to_check_again(hosts) if is_complete and not rehearsal else [],
         "in_directory": {server["name"]: server["version"] for server in plan["in_directory"].values() if is_complete},
         "hooks": due_hooks,
@@ -308,21 +311,38 @@ def _own_steps(hosts: Hosts) -> list[Step]:
     return hosts.plan["turns"][hosts.name]["steps"] if hosts.name in hosts.plan["turns"] else []
 
 
-def _has_changed_since_health_check(hosts: Hosts) -> bool:
-    """Return whether Windows has restarted since the server's health check, or a service that ran then has stopped."""
+def _last_health(hosts: Hosts) -> Mapping[str, Any]:
+    """Return the reading of the last health check, if the server has Exchange 2013 or later and was read again since."""
     exchange = hosts.fact(hosts.name, LAST_VERSION).get("exchange")
-    health = hosts.fact(hosts.name, HEALTH_AFTER).get("look") if exchange and is_modern(exchange) else None
-    if not health:
+    if not (exchange and is_modern(exchange)):
+        return {}
+    return hosts.fact(hosts.name, HEALTH_AFTER).get("look") or {}
+
+
+def _has_restarted_since_health_check(hosts: Hosts) -> bool:
+    health = _last_health(hosts)
+    if "booted" not in health:
         return False
-    later_starts = [
-        row["boot_time"] for row in hosts.fact(hosts.name, CLEARED).get("results", ()) if "boot_time" in row
-    ]
-    last_start = parse_boot_time(later_starts[-1] if later_starts else exchange["boot_time"])
-    if last_start and "booted" in health and has_moved(WindowsStart(health["booted"]), last_start):
-        return True
-    running = [name for name, problem in (health["found"].get("services") or {}).items() if not problem]
-    # Once the files are removed, the services in the check of the version have been dealt with.
-    return not later_starts and bool(ServerServices(exchange["services"], modern=True).not_back(running))
+    readings = [hosts.fact(hosts.name, LAST_VERSION)["exchange"], *hosts.fact(hosts.name, CLEARED).get("results", ())]
+    boot_times = [reading["boot_time"] for reading in readings if "boot_time" in reading]
+    last_start = parse_boot_time(boot_times[-1])
+    return bool(last_start and has_moved(WindowsStart(health["booted"]), last_start))
+
+
+def _describe_services_stopped_since(hosts: Hosts) -> str:
+    """Return a follow-up task for the automatic services that ran at the health check, and do not run now."""
+    health = _last_health(hosts)
+    if not health or _has_restarted_since_health_check(hosts):
+        return ""
+    server = ServerServices(hosts.fact(hosts.name, LAST_VERSION)["exchange"]["services"], modern=True)
+    ran = [name for name, problem in (health["found"].get("services") or {}).items() if not problem]
+    stopped = [name for name in server.not_back(ran) if server.start_type(name) == "auto"]
+    if not stopped:
+        return ""
+    return (
+        f"{hosts.name}: These services ran after the update, but have stopped since: {', '.join(stopped)}."
+        " Unless that is intended, check the System and Application logs, and start them."
+    )
 
 
 def _groups_to_check_again(hosts: Hosts) -> list[str]:

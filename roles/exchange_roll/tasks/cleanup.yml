@@ -45,6 +45,7 @@
       ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
       loop: >- # The files to include, usually none
         {{ (['health_after.yml'] if exchange_roll_due_at_end.checks_health else [])
+           + (['run/stopped_services.yml'] if exchange_roll_due_at_end.stopped_services else [])
            + (['run/online_groups.yml'] if exchange_roll_due_at_end.online_groups else [])
            + (['backups.yml'] if exchange_roll_checks_backup else [])
            + (['run/search_again.yml'] if exchange_roll_searches_again else []) }}
@@ -102,6 +103,23 @@
     - name: Record what went wrong
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}"
+
+    # A service that the restart has left stopped fails the check of the version, and must not hide any other damage.
+    - name: Check a server that has restarted since its health check
+      when:
+        - exchange_roll_last_version | default({}) is failed
+        - exchange_roll_due_at_end.checks_health
+      block:
+        - name: Check the health again
+          ansible.builtin.include_tasks: health_after.yml
+          vars:
+            exchange_roll_checks_left: [] # The server has passed its other checks.
+
+      rescue:
+        - name: Record what else went wrong
+          ansible.builtin.set_fact:
+            exchange_roll_state: >-
+              {{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}
 
 # run/clear.yml removes the state files, if nothing has failed (`clears`).
 # Otherwise run/incomplete.yml leaves them for the next run, if a part of the plan is still open (`incomplete`).

@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Checks an updated server. update_server.yml imports this. after_server.yml, cleanup.yml and run/clear.yml repeat it
-# if the server has changed since.
+# if Windows has restarted since.
 # Parameters: exchange_roll_checks_left (optional).
 
 # If the update has damaged this server, it would damage the next server, too.

@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.tests.support.faults import administrator
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 HOTFIX = "exchange2003-kb912442"
@@ -175,14 +176,18 @@ def test_a_service_that_a_further_restart_has_left_stopped_fails_every_run_until
         assert violations(lab) == []
 
 
-def test_a_service_that_stays_stopped_holds_the_next_server_until_it_is_disabled(tmp_path: Path) -> None:
+@pytest.mark.parametrize("start_type", ["disabled", "manual"])
+def test_a_service_that_stays_stopped_holds_the_next_server_until_it_is_turned_off(
+    tmp_path: Path, start_type: str
+) -> None:
     faults = [{"host": "ex1", "on": "restart", "do": "again", "minutes": 2.3}]
     written = estate("exchange-2026-10-su", ex1={"product": "se"}, ex2={"product": "se"})
     with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
         break_at_second_shutdown(lab, "start MSExchangeFastSearch")
         run = lab.run()
         assert (run.status, installed_on(run)) == (2, ["ex1"])
-        lab.world.hosts["ex1"].services["MSExchangeFastSearch"].start_type = "disabled"
+        assert "If you do not need MSExchangeFastSearch" in run.record["problems"][0]["remedy"]
+        lab.world.hosts["ex1"].services["MSExchangeFastSearch"].start_type = start_type
         rerun = lab.run()
         assert (rerun.outcome, installed_on(rerun)) == ("done", ["ex2"])
 
@@ -191,7 +196,7 @@ def installed_on(run: Ended) -> list[str]:
     return [step["host"] for step in run.record["steps"] if step["step"] == "install_update"]
 
 
-def test_a_service_that_stops_during_the_update_of_the_next_server_is_started_at_the_end(tmp_path: Path) -> None:
+def test_a_service_that_stops_during_the_update_of_the_next_server_is_reported_at_the_end(tmp_path: Path) -> None:
     written = estate("exchange-2026-10-su", ex1={"product": "se"}, ex2={"product": "se"})
     with bench(written, tmp_path, extra={"mailops_exchange_verify_package": "size"}) as lab:
         first = lab.world.hosts["ex1"]
@@ -204,7 +209,8 @@ def test_a_service_that_stops_during_the_update_of_the_next_server_is_started_at
         run = lab.run()
         assert run.outcome == "done", run.record["problems"]
         assert installed_on(run) == ["ex1", "ex2"]
-        assert first.service_running("MSExchangeFastSearch")
+        assert not first.service_running("MSExchangeFastSearch")
+        assert "have stopped since: MSExchangeFastSearch" in str(run.record["due"])
 
         # No state file is needed for a service that every server needs.
         first.services["MSExchangeRPC"].state = "stopped"
@@ -215,21 +221,49 @@ def test_a_service_that_stops_during_the_update_of_the_next_server_is_started_at
         assert lab.run("verify").status == 0
 
 
-def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_again_at_the_end(tmp_path: Path) -> None:
+def test_no_service_is_demanded_of_a_retired_server(tmp_path: Path) -> None:
+    override = {"gate": "services_enabled", "hosts": ["ex1"], "reason": "It is removed in March."}
+    patched = {"product": "se", "build": "15.2.2562.56"}
+    written = estate("exchange-2026-10-su", ex1=patched, ex2={"product": "se"})
+    settings = {"mailops_exchange_verify_package": "size", "mailops_exchange_overrides": [override]}
+    with bench(written, tmp_path, extra=settings) as lab:
+        services = lab.world.hosts["ex1"].services
+        services["W3SVC"].state = "stopped"
+        for name in filter(lambda name: name.startswith("MSExchange"), services):
+            services[name].state = "stopped"
+            services[name].start_type = "disabled"
+        for playbook in ("apply", "verify"):
+            run = lab.run(playbook)
+            assert run.status == 0, run.record["problems"]
+
+
+@pytest.mark.parametrize("service", ["", "MSExchangeRPC"], ids=["database", "database and service"])
+def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_again_at_the_end(
+    tmp_path: Path, service: str
+) -> None:
     hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se"}}
     databases = {"DB01": {"host": "ex1"}, "DB02": {"host": "ex1"}}
     written = complete({"update": "exchange-2026-10-su", "speed": 0, "hosts": hosts, "databases": databases})
     with bench(written, tmp_path, extra={"mailops_exchange_verify_package": "size"}) as lab:
         break_at_second_shutdown(lab, "mount DB02")
+        if service:
+            break_at_second_shutdown(lab, f"start {service}")
 
         def restart_first(kind: str, facts: dict[str, Any]) -> None:
             if kind == "installer_started" and facts["host"].name == "ex2":
                 lab.world.hosts["ex1"].crash()
 
         lab.world.observers.append(restart_first)
-        for run in (lab.run(), lab.run()):
+        first = lab.run()
+        lab.world.hosts["ex1"].services["MSExchangeRPC"].state = "running"
+        for run in (first, lab.run()):
             assert run.status == 2
             assert "DB02" in str(run.record["problems"])
+
+        assert "Mount-Database" in str(run.record["problems"])
+        (dismounted,) = [database for database in administrator.organization(lab).databases if not database.mounted]
+        dismounted.mounted = True
+        assert lab.run().outcome == "done"
 
 
 SU = "exchangese-rtm-kb5128895"

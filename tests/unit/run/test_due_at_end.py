@@ -83,18 +83,22 @@ def reported_front_end() -> dict[str, Any]:
 
 
 def checked(
-    problem: str = "", state: str = "running", started: str = "20270105200000", build: str = "15.2.2562.17"
+    problem: str = "",
+    state: str = "running",
+    started: str = "20270105200000",
+    build: str = "15.2.2562.17",
+    start_type: str = "auto",
 ) -> dict[str, Any]:
     """Return a run whose health check has found ``problem``, and whose last reading has the other values."""
     health = {"booted": 1799179200.0, "found": {"services": {"MSExchangeRPC": problem}}}
-    services = {"MSExchangeRPC": {"state": state, "start_type": "auto"}}
+    services = {"MSExchangeRPC": {"state": state, "start_type": start_type}}
     exchange = {"build": build, "product": "se" if "." in build else "2003", "services": services}
     last = {"exchange": {**exchange, "boot_time": f"{started}.500000+000"}}
     return {"results": {"ex1": {HEALTH_AFTER: {"look": health}, LAST_VERSION: last}}}
 
 
-def cleared(started: str, **changes: str) -> dict[str, Any]:
-    run = checked(**changes)
+def cleared(started: str) -> dict[str, Any]:
+    run = checked()
     run["results"]["ex1"][CLEARED] = {"results": [{"boot_time": f"{started}.500000+000"}]}
     return run
 
@@ -126,13 +130,21 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
     "checks_health": {
         "nothing has changed": (checked(), False),
         "Windows has restarted": (checked(started="20270105203000"), True),
-        "a service has stopped": (checked(state="stopped"), True),
-        "the check has reported that service": (checked("not running", "stopped"), False),
-        "Exchange 2003": (checked(state="stopped", build="7638"), False),
-        "the run has stopped": ({**checked(state="stopped"), "ex2": FAILED}, False),
+        "only a service has stopped": (checked(state="stopped"), False),
+        "Exchange 2003": (checked(started="20270105203000", build="7638"), False),
+        "the run has stopped": ({**checked(started="20270105203000"), "ex2": FAILED}, False),
         "Windows has restarted during the last hook": (cleared("20270105203000"), True),
-        "the service has been started since": (cleared("20270105200000", state="stopped"), False),
+        "it has not": (cleared("20270105200000"), False),
         "no health check": ({}, False),
+    },
+    "stopped_services": {
+        "nothing has changed": (checked(), ""),
+        "a service has stopped": (checked(state="stopped"), Containing("have stopped since: MSExchangeRPC.")),
+        "it was turned off": (checked(state="stopped", start_type="disabled"), ""),
+        "the check has reported that service": (checked("not running", "stopped"), ""),
+        "the check is repeated": (checked(state="stopped", started="20270105203000"), ""),
+        "Exchange 2003": (checked(state="stopped", build="7638"), ""),
+        "no health check": ({}, ""),
     },
     "online_groups": {
         "a node of Exchange 5.5": (node("exchange55_cluster"), ["EVS1"]),

@@ -150,7 +150,7 @@ class HealthCheck:
         """Return the services of Exchange, those that ran before the update, and ``others``. Raises HostError."""
         others = [*self.baseline.get("ran", ()), *others]
         server = service_health.read_services(self.session, others, front_end=self.front_end)
-        self.optional_services = server.optional()
+        self.optional_services = service_health.services_to_do_without(server)
         return server
 
     def _services(self) -> Aspect:
