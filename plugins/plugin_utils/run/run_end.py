@@ -312,7 +312,7 @@ def _own_steps(hosts: Hosts) -> list[Step]:
 
 
 def _last_health(hosts: Hosts) -> Mapping[str, Any]:
-    """Return the reading of the last health check, if the server has Exchange 2013 or later and was read again since."""
+    """Return the reading of the last health check, if the server has Exchange 2013 or later and was read since."""
     exchange = hosts.fact(hosts.name, LAST_VERSION).get("exchange")
     if not (exchange and is_modern(exchange)):
         return {}

@@ -358,7 +358,8 @@ def test_a_fault_that_did_not_strike_is_named(
     stand_in: Callable[[str], None], request_for: Callable[..., Request]
 ) -> None:
     """Otherwise the rehearsal would seem to have tested the fault."""
-    stand_in("try:\n    run('mbx1', 'ver')\nexcept Exception:\n    record('done')\n")
+    # Whether the client repeats a dropped request depends on the release of pypsrp.
+    stand_in("try:\n    run('mbx1', 'ver')\nexcept Exception:\n    pass\nrecord('done')\n")
     lines, say = said()
     faults = "- {host: mbx1, on: call 1, do: drop}\n- {host: mbx2, on: install, do: exit, code: 1603}\n"
     assert rehearse(request_for(faults=faults), say) == 0

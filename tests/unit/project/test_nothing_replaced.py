@@ -56,6 +56,14 @@ def list_attributes():
     return found
 
 
+def resolved(value):
+    "Return what a lazy import of Python 3.15 stands for, because its first use replaces it."
+    if isinstance(value, getattr(types, "LazyImportType", ())):
+        with suppress(ImportError):
+            return value.resolve()
+    return value
+
+
 init_plugin_loader()
 # With the first plugin of a kind, Ansible notes the folders in which it searches.
 filter_loader.get("default")
@@ -79,10 +87,9 @@ for owner, attributes in before.items():
     # What is new in a table replaces nothing, and re forgets patterns by itself.
     is_table, now = owner.endswith("[]"), after.get(owner, {})
     for name in () if owner.startswith("re._cache") else attributes if is_table else attributes | now:
-        if isinstance(attributes.get(name), getattr(types, "LazyImportType", ())):
-            continue  # Python 3.15 replaces a lazy import at its first use.
+        old, new = resolved(attributes.get(name, missing)), resolved(now.get(name, missing))
         # Python 3.14 saves the annotations of a class when somebody asks for them.
-        if attributes.get(name, missing) is not now.get(name, missing) and not str(name).startswith("__annotat"):
+        if old is not new and not str(name).startswith("__annotat"):
             print(owner, name)
 """
 
