@@ -35,11 +35,12 @@ _SHADOW = "HA"
 
 @dataclass
 class Trail:
-    """A message in transit. ``message``: its Message-ID; ``first``: server that has accepted it."""
+    """A message in transit. ``message``: its Message-ID."""
 
     shell: ExchangeShell
     message: str
-    first: str
+    likely_servers: Sequence[str]
+    """The server that has accepted it, and the one that will probably deliver it."""
     visited: list[str] = field(default_factory=list)
     """Servers that have had the message."""
     _servers: dict[str, bool] = field(default_factory=dict)
@@ -49,10 +50,7 @@ class Trail:
 
         ``through``: the message has left the organisation, or a server without message tracking has taken it.
         """
-        if not self._servers:
-            self._servers = _read_tracking(self.shell)
-
-        servers_to_ask = list(self.visited) or sorted(self._servers, key=lambda name: name != short(self.first))
+        servers_to_ask = list(self.visited) or self._servers_to_search()
         asked_servers: set[str] = set()
         while servers_to_ask:
             name = servers_to_ask.pop(0)
@@ -82,6 +80,13 @@ class Trail:
                 if target not in asked_servers:
                     servers_to_ask.insert(0, target)
         return None
+
+    def _servers_to_search(self) -> list[str]:
+        """Return the likely servers, and from the second search on all others, whose number grows with the estate."""
+        others = list(self._servers)
+        if not self._servers:
+            self._servers = _read_tracking(self.shell)
+        return [name for name in dict.fromkeys([*map(short, self.likely_servers), *others]) if name in self._servers]
 
     def _read_log(self, server: str) -> list[Answer]:
         """Return what a server has done with the message, or [] if it does not respond."""
