@@ -17,7 +17,7 @@ releases:
           out. If a front-end takes over ten minutes to restart, raise ``mailops_exchange_reach_timeout``.
         - On Windows Server 2012 R2 and later, the password of a share no longer goes
           onto a command line if WMI cannot open the share. Put the package on the
-          control node, or let the computer account read the share.
+          control node.
         - SMB 1 must be signed. A member server of NT 4.0, Windows 2000, or Server
           2003 before SP2 is refused before any change, also over WinRM or as a file
           server. Enable signing there (``EnableSecuritySignature``), or set ``mailops_exchange_signing``

@@ -99,6 +99,18 @@ def test_check_mode_goes_on_without_a_statement(tmp_path: Path) -> None:
     assert late.steps == [], "a statement opens no other gate"
 
 
+def test_a_share_that_its_account_may_not_read_is_named_before_any_change(tmp_path: Path) -> None:
+    estate = {"update": "exchange-2026-10-su", "speed": 0, "hosts": {"ex1": {"product": "se"}}}
+    with bench(complete(estate), tmp_path) as lab:
+        (share,) = [share for name, share in lab.world.shares.items() if name.endswith("updates")]
+        share.readers.remove(rf"{lab.world.prefix}\UPDSHARE")
+        run = lab.run()
+    assert run.outcome == "refused"
+    (problem,) = run.record["problems"]
+    assert "cannot be opened as" in problem["what"]
+    assert "its read access to the share" in problem["remedy"]
+
+
 @pytest.mark.explore(
     release=[
         "accounts0-setup_account-cannot log on for the job-exchange2003-sp2",

@@ -29,7 +29,7 @@ from ...hosts.session import Session, explain
 T = TypeVar("T")
 
 SHARE_PATH_PATTERN = re.compile(r"^(\\\\[^\\]+\\[^\\]+)(?:\\.*)?$")
-WITHOUT_SHARE_ACCOUNT = "put the package on the control node, or let the server's computer account read the share"
+WITHOUT_SHARE_ACCOUNT = "put the package on the control node"
 _NET_USE_TIMEOUT = 120.0
 _REPETITIONS = 2
 """How often a reading is repeated because the share was lost meanwhile."""
@@ -120,7 +120,8 @@ def open_share(session: Session, share: str, user: str, password: str | None) ->
     if not session.uses_console_programs:
         raise Refused(
             f"{share} was not opened on {session.host} as {user}: the password would be stored in a file there",
-            remedy=f"To do without a share account, {WITHOUT_SHARE_ACCOUNT}.",
+            remedy=f"To do without a share account, {WITHOUT_SHARE_ACCOUNT}, or let the server's computer account read"
+            " the share.",
         )
     try:
         # Each host that opens the share queries Active Directory.

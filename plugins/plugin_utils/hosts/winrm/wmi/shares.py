@@ -15,7 +15,8 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from ...console.commands import Raw, command, quote
-from ...errors import CommandFailed, ConnectionLost
+from ...errors import CommandFailed, ConnectionLost, Unreachable
+from ..winrm_errors import fault_code, may_be_passing_fault
 
 if TYPE_CHECKING:
     from .session import WindowsSession
@@ -33,9 +34,15 @@ def open_share(session: WindowsSession, share: str, user: str, password: str) ->
     # The host may have closed the connection between the two.
     for _attempt in range(_ATTEMPTS):
         session.reconnect()
-        # A lost or late response does not mean that WMI cannot do it: the file server may be slow.
-        with suppress(ConnectionLost):
-            session.change_by_wmi(f"opening {share}", _CLASS, "Create", mapping, namespace=_NAMESPACE, secret=True)
+        try:
+            # A lost or late response does not mean that WMI cannot do it: the file server may be slow.
+            with suppress(ConnectionLost):
+                session.change_by_wmi(f"opening {share}", _CLASS, "Create", mapping, namespace=_NAMESPACE, secret=True)
+        except Unreachable as error:
+            if fault_code(error) is None or may_be_passing_fault(error):
+                raise
+            # WinRM passes on the share's refusal as if it were its own.
+            raise CommandFailed("Access is denied", exit_code=fault_code(error)) from None
         if session.run(listing, changes=False).exit_code == 0:
             return
     raise CommandFailed(f"a shell of {session.host} does not see the connection that WMI has made")
