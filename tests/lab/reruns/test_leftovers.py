@@ -100,6 +100,15 @@ def test_a_plan_next_to_a_running_update_names_that_run(tmp_path: Path) -> None:
         assert "mailops.exchange.apply" not in last_lines(run)
 
 
+def test_verify_says_in_whole_sentences_that_an_installer_keeps_it_from_reading(tmp_path: Path) -> None:
+    with security_update_bench(tmp_path) as lab:
+        after(lab, "installer_started", 100)
+        assert lab.run().killed
+        run = lab.run("verify")
+    assert run.status == 2
+    assert any(". The server can be read when WMI runs again" in problem["what"] for problem in run.record["problems"])
+
+
 def test_the_task_of_a_local_shell_is_deleted_after_a_crash(tmp_path: Path) -> None:
     with security_update_bench(tmp_path, hosts={"post": {**SE, "build": UPDATED}}) as lab:
         host = lab.world.hosts["post"]
