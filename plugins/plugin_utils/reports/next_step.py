@@ -541,7 +541,8 @@ def _step_for_failing_web(situation: Situation) -> NextStep | None:
 
 def _step_to_plan(lead: str, limit: Sequence[str] | None, situation: Situation) -> NextStep:
     """Return the step that makes a new plan, which the digest of the approved one would refuse."""
-    return NextStep(lead, PLAN, limit, _without_digest(situation), remark="" if limit is None else _NEEDS_NEW_PLAN)
+    remark = "once it is approved, use its digest in place of the old one" if limit is None else _NEEDS_NEW_PLAN
+    return NextStep(lead, PLAN, limit, _without_digest(situation), remark=remark)
 
 
 def _step_to_plan_reinstall(lead: str, limit: Sequence[str] | None, situation: Situation) -> NextStep:
@@ -632,6 +633,8 @@ def _routine_step(situation: Situation) -> NextStep | None:
         return replace(step, playbook="preflight")
 
     needs_approval = DigestSource.BLANKED in situation.digest_sources.values() and not situation.is_approved
+    if playbook == PLAN and needs_approval:
+        return replace(step, lead=f"{step.lead}, when this plan is approved and its digest is in the inventory")
     if playbook == REINSTALL and situation.check_mode and needs_approval and not situation.in_awx:
         lead = "When this plan is approved,"
         variables = {APPROVED_PLAN: situation.digest}

@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import next_step
 from ansible_collections.mailops.exchange.tests.support.estates import damaged
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER, SINGLE, SU
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK, extra
@@ -115,10 +116,11 @@ def test_a_digest_that_is_no_longer_valid_leads_to_a_new_plan(tmp_path: Path, in
         refused = operator.type("apply" if in_inventory else f"apply -e approved_plan={outdated}")
         assert refused.run.outcome == "refused"
         assert refused.command == ("plan -e mailops_exchange_approved_plan=" if in_inventory else "plan")
+        assert "once it is approved, use its digest" in refused.heading
 
         planned = operator.obey(refused)
         assert planned.run.status == 0
-        assert "approved_plan" not in planned.command
+        assert ("its digest is in the inventory" in next_step(planned.run.situation).heading) is in_inventory
         assert operator.type(f"apply -e approved_plan={planned.run.plan['digest']}").run.outcome == "done"
 
 
