@@ -84,7 +84,7 @@ class ServerServices:
         return [name for name in ran if is_among(name, self.services) and not self.runs(name)]
 
     def optional(self) -> list[str]:
-        """Return the services that a site may do without. Since Exchange 2013, no source says which those are."""
+        """Return the services that a site may do without, up to Exchange 2003."""
         if self.modern:
             return []
         needed = (*ALWAYS_NEEDED, *(() if self.front_end else self._mail_services()))

@@ -176,18 +176,21 @@ def test_a_service_that_a_further_restart_has_left_stopped_fails_every_run_until
         assert violations(lab) == []
 
 
-@pytest.mark.parametrize("start_type", ["disabled", "manual"])
+@pytest.mark.parametrize(
+    ("service", "is_optional", "start_type"),
+    [("MSExchangeFastSearch", False, "disabled"), ("MSExchangeEdgeSync", True, "manual")],
+)
 def test_a_service_that_stays_stopped_holds_the_next_server_until_it_is_turned_off(
-    tmp_path: Path, start_type: str
+    tmp_path: Path, service: str, is_optional: bool, start_type: str
 ) -> None:
     faults = [{"host": "ex1", "on": "restart", "do": "again", "minutes": 2.3}]
     written = estate("exchange-2026-10-su", ex1={"product": "se"}, ex2={"product": "se"})
     with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
-        break_at_second_shutdown(lab, "start MSExchangeFastSearch")
+        break_at_second_shutdown(lab, f"start {service}")
         run = lab.run()
         assert (run.status, installed_on(run)) == (2, ["ex1"])
-        assert "If you do not need MSExchangeFastSearch" in run.record["problems"][0]["remedy"]
-        lab.world.hosts["ex1"].services["MSExchangeFastSearch"].start_type = start_type
+        assert (f"If you do not need {service}" in run.record["problems"][0]["remedy"]) is is_optional
+        lab.world.hosts["ex1"].services[service].start_type = start_type
         rerun = lab.run()
         assert (rerun.outcome, installed_on(rerun)) == ("done", ["ex2"])
 

@@ -169,6 +169,12 @@ def never_disabled_services() -> list[str]:
     return names
 
 
+def optional_services() -> list[str]:
+    """Return the services that a site may disable if it does not need them."""
+    names: list[str] = load_data("services_today.yml")["optional"]
+    return names
+
+
 def lasting_services(services: Mapping[str, Service]) -> dict[str, Service]:
     """Return those of ``own_services`` that mail needs, or that run for as long as Windows does if they are enabled."""
     return {

@@ -64,3 +64,15 @@ never_disabled:
   - MSExchangeTransport
   - ADAM_MSExchange
   - W3SVC
+# A site may disable these if it does not need them [V, the column "Required or optional" of Microsoft's overview of services].
+optional:
+  - MSExchangeAntispamUpdate
+  - MSExchangeEdgeSync
+  - MSExchangeImap4
+  - MSExchangeIMAP4BE
+  - MSExchangePop3
+  - MSExchangePOP3BE
+  - MSExchangeTransportLogSearch
+  - MSExchangeUM
+  - MSExchangeUMCR
+  - wsbexchange

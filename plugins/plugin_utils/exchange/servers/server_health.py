@@ -31,6 +31,7 @@ from ...updates.service_rules import ServerServices
 from ...updates.store_rules import ListedStores
 from ...wording.names import ByName, is_among
 from ...wording.servers import short
+from ..catalogue.modern_exchange import optional_services
 from ..maintenance import dags, standalone_databases
 from ..maintenance.components import Components
 from ..maintenance.switchovers import copy_not_ready_reason, suspended_copy_message
@@ -150,7 +151,7 @@ class HealthCheck:
         """Return the services of Exchange, those that ran before the update, and ``others``. Raises HostError."""
         others = [*self.baseline.get("ran", ()), *others]
         server = service_health.read_services(self.session, others, front_end=self.front_end)
-        self.optional_services = service_health.services_to_do_without(server)
+        self.optional_services = optional_services() if server.modern else server.optional()
         return server
 
     def _services(self) -> Aspect:

@@ -21,10 +21,9 @@ from ...hosts.errors import Unreadable
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...updates.service_rules import INSTALLERS, ServerServices
-from ...updates.serving import MAIL_SERVICES
 from ...wording.names import is_among
 from ..catalogue.known_services import exchange_services
-from ..catalogue.modern_exchange import lasting_services, never_disabled_services
+from ..catalogue.modern_exchange import lasting_services
 from ..maintenance import incomplete_recovery
 from ..maintenance.restore_services import SERVICE_ERRORS
 from ..state_files.server_record import OTHER_SERVICES, UNRECOVERED, read_entry, write_entries
@@ -50,14 +49,6 @@ def read_services(session: Session, others: Iterable[str] = (), *, front_end: bo
         name: {"state": service.state, "start_type": service.start_type} for name, service in found.items()
     }
     return ServerServices(services, modern=not session.is_legacy, front_end=front_end)
-
-
-def services_to_do_without(server: ServerServices) -> list[str]:
-    """Return the services that a site may turn off to get past the health check."""
-    if not server.modern:
-        return server.optional()
-    needed = (*MAIL_SERVICES, *never_disabled_services())
-    return [name for name in server.services if not is_among(name, needed)]
 
 
 def read_dependents(session: Session, server: ServerServices) -> list[str]:
