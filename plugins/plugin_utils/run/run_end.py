@@ -13,7 +13,7 @@ from ..formats.checks import CheckResult
 from ..formats.health import StoresAtEnd
 from ..formats.states import StepName
 from ..formats.windows_start import WindowsStart, has_moved, parse_boot_time
-from ..rolling.data_format import Plan, Step
+from ..rolling.data_format import Plan, Step, is_modern_turn
 from ..updates.lacking import why_still_lacking
 from ..updates.server_state import ServerState, describe_disabled, server_state
 from ..updates.service_rules import ServerServices
@@ -121,6 +121,7 @@ def due_at_end(
     unfinished_dag = run_progress["unfinished_dag"]
     not_done = unique(run_progress["unprepared"], run_progress["not_updated"], hosts_with_open_failback)
     is_complete = not not_done and name in hosts.planned
+    is_checked = is_complete or _has_passed_health_check(hosts)
     all_hosts = unique(hosts.play, hosts.planned)
     all_problems = unique(*(_problems(hosts, host, hooks) for host in all_hosts))
     own_problems = [*_problems(hosts, name, hooks), *_disabled_problems(hosts)]
@@ -160,9 +161,9 @@ def due_at_end(
         "leaves_pool": bool(all_problems) and leaves_pool_again(hosts),
         "dag_files": _steps_that_remove_dag_file(hosts, run_progress),
         "complete": is_complete,
-        "version": _expected_version(hosts) if is_complete and not rehearsal else {},
+        "version": _expected_version(hosts) if is_checked and not rehearsal else {},
         "stores": stores_at_end(hosts) if is_complete and not rehearsal else None,
-        "checks_health": is_complete and _has_restarted_since_health_check(hosts),
+        "checks_health": is_checked and _has_restarted_since_health_check(hosts),
         "stopped_services": _describe_services_stopped_since(hosts),
         "online_groups": _groups_to_check_again(hosts) if is_complete and not rehearsal else [],
         "in_directory": {server["name"]: server["version"] for server in plan["in_directory"].values() if is_complete},
@@ -309,6 +310,16 @@ def _describe_incomplete_run(open_servers: Sequence[str], unhealthy: Sequence[st
 
 def _own_steps(hosts: Hosts) -> list[Step]:
     return hosts.plan["turns"][hosts.name]["steps"] if hosts.name in hosts.plan["turns"] else []
+
+
+def _has_passed_health_check(hosts: Hosts) -> bool:
+    """Return whether the run has updated and checked a server of Exchange 2013 or later.
+
+    Such a server gets its last checks even if the run stops elsewhere, because no rerun knows how it was before.
+    """
+    state = hosts.own_state
+    has_passed = state.status == "updated" and not state.problems and hosts.fact(hosts.name, HEALTH_AFTER).get("look")
+    return bool(has_passed) and is_modern_turn(hosts.plan["turns"][hosts.name])
 
 
 def _last_health(hosts: Hosts) -> Mapping[str, Any]:

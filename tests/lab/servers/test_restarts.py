@@ -240,14 +240,19 @@ def test_no_service_is_demanded_of_a_retired_server(tmp_path: Path) -> None:
             assert run.status == 0, run.record["problems"]
 
 
-@pytest.mark.parametrize("service", ["", "MSExchangeRPC"], ids=["database", "database and service"])
+@pytest.mark.parametrize(
+    ("service", "next_one_fails"),
+    [("", False), ("MSExchangeRPC", False), ("", True)],
+    ids=["database", "database and service", "the next one fails"],
+)
 def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_again_at_the_end(
-    tmp_path: Path, service: str
+    tmp_path: Path, service: str, next_one_fails: bool
 ) -> None:
     hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se"}}
     databases = {"DB01": {"host": "ex1"}, "DB02": {"host": "ex1"}}
     written = complete({"update": "exchange-2026-10-su", "speed": 0, "hosts": hosts, "databases": databases})
-    with bench(written, tmp_path, extra={"mailops_exchange_verify_package": "size"}) as lab:
+    faults = [{"host": "ex2", "on": "install", "do": "exit", "code": 1603, "times": 1}] if next_one_fails else []
+    with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
         break_at_second_shutdown(lab, "mount DB02")
         if service:
             break_at_second_shutdown(lab, f"start {service}")
@@ -258,6 +263,7 @@ def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_aga
 
         lab.world.observers.append(restart_first)
         first = lab.run()
+        lab.world.observers.remove(restart_first)
         lab.world.hosts["ex1"].services["MSExchangeRPC"].state = "running"
         for run in (first, lab.run()):
             assert run.status == 2

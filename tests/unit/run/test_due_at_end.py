@@ -94,7 +94,8 @@ def checked(
     services = {"MSExchangeRPC": {"state": state, "start_type": start_type}}
     exchange = {"build": build, "product": "se" if "." in build else "2003", "services": services}
     last = {"exchange": {**exchange, "boot_time": f"{started}.500000+000"}}
-    return {"results": {"ex1": {HEALTH_AFTER: {"look": health}, LAST_VERSION: last}}}
+    turns = {"ex1": turn("ex1", 0, **({"shells": []} if "." in build else {})), "ex2": turn("ex2", 1)}
+    return {"plan": {"turns": turns}, "results": {"ex1": {HEALTH_AFTER: {"look": health}, LAST_VERSION: last}}}
 
 
 def cleared(started: str) -> dict[str, Any]:
@@ -132,7 +133,9 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "Windows has restarted": (checked(started="20270105203000"), True),
         "only a service has stopped": (checked(state="stopped"), False),
         "Exchange 2003": (checked(started="20270105203000", build="7638"), False),
-        "the run has stopped": ({**checked(started="20270105203000"), "ex2": FAILED}, False),
+        "another server has failed": ({**checked(started="20270105203000"), "ex2": FAILED}, True),
+        "the window has ended": (checked(started="20270105203000") | POSTPONED, True),
+        "the server itself has failed": ({**checked(started="20270105203000"), "ex1": FAILED}, False),
         "Windows has restarted during the last hook": (cleared("20270105203000"), True),
         "it has not": (cleared("20270105200000"), False),
         "no health check": ({}, False),
@@ -261,6 +264,8 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "an updated server": ({}, {**VERSION, "build": "verified"}),
         "a server without an update": ({"name": "idle"}, VERSION),
         "the run is not complete": (POSTPONED, {}),
+        "but this server has passed its health check": (checked() | POSTPONED, {**VERSION, "build": "verified"}),
+        "up to Exchange 2003, the rerun checks that one": (checked(build="7638") | POSTPONED, {}),
         "check mode": (CHECK_MODE, {}),
         "a plan without changes": (IDLE, {}),
         "a service was stopped": (IDLE | STOPPED, VERSION),
