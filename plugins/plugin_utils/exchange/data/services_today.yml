@@ -65,6 +65,7 @@ never_disabled:
   - ADAM_MSExchange
   - W3SVC
 # A site may disable these if it does not need them [V, the column "Required or optional" of Microsoft's overview of services].
+# MSExchangeTransportLogSearch is optional there, too, but the mail test searches the tracking logs through it.
 optional:
   - MSExchangeAntispamUpdate
   - MSExchangeEdgeSync
@@ -72,7 +73,6 @@ optional:
   - MSExchangeIMAP4BE
   - MSExchangePop3
   - MSExchangePOP3BE
-  - MSExchangeTransportLogSearch
   - MSExchangeUM
   - MSExchangeUMCR
   - wsbexchange
