@@ -43,7 +43,8 @@ class Trail:
     """The server that has accepted it, and the one that will probably deliver it."""
     visited: list[str] = field(default_factory=list)
     """Servers that have had the message."""
-    _servers: dict[str, bool] = field(default_factory=dict)
+    _keeps_logs: dict[str, bool] = field(default_factory=dict)
+    """Each transport server, and whether it tracks messages."""
 
     def final_result(self) -> tuple[str, str] | None:
         """Return the result and its reason or place, or None while the message is in transit. Raises HostError.
@@ -73,9 +74,9 @@ class Trail:
 
             next_hops = [short(row.value("ServerHostname")) for row in rows if row["EventId"].upper() == _SENT]
             for target in filter(None, next_hops):
-                if target not in self._servers:
+                if target not in self._keeps_logs:
                     return HANDED_ON, f"handed to {target}"
-                if not self._servers[target]:
+                if not self._keeps_logs[target]:
                     return HANDED_ON, f"handed to {target}, whose message tracking is off"
                 if target not in asked_servers:
                     servers_to_ask.insert(0, target)
@@ -83,10 +84,11 @@ class Trail:
 
     def _servers_to_search(self) -> list[str]:
         """Return the likely servers, and from the second search on all others, whose number grows with the estate."""
-        others = list(self._servers)
-        if not self._servers:
-            self._servers = _read_tracking(self.shell)
-        return [name for name in dict.fromkeys([*map(short, self.likely_servers), *others]) if name in self._servers]
+        others = list(self._keeps_logs)
+        if not self._keeps_logs:
+            self._keeps_logs = _read_tracking(self.shell)
+        candidates = dict.fromkeys([*map(short, self.likely_servers), *others])
+        return [name for name in candidates if name in self._keeps_logs]
 
     def _read_log(self, server: str) -> list[Answer]:
         """Return what a server has done with the message, or [] if it does not respond."""
