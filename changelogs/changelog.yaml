@@ -98,6 +98,8 @@ releases:
           results. For those, use ``-vv``.
         - timer - in a terminal, the first setup asks for ``timer_delay`` and ``timer_override_databases``
           unless you give them with ``-e``.
+        - server_check - delete the option ``refusing_mail``. The roles save the baseline
+          of the mail test in its place.
         - update_install - a service pack is not begun on a back-end while Active
           Directory shows an older front-end. Update the front-ends first, or use
           the new option ``force``.

@@ -152,12 +152,6 @@ def test_the_server_keeps_how_it_was_until_it_is_so_again(lab: Lab) -> None:
     assert not files.exists(path)
 
 
-def test_the_servers_that_refuse_mail_are_saved_for_the_rerun(lab: Lab) -> None:
-    on(lab, remember=True, unchecked=["mail"], refusing_mail=["ex1"])
-    saved = json.loads(lab.world.hosts["ex1"].files.read(r"C:\Windows\mailops\roll\server.json"))
-    assert saved["missing"]["before"]["refusing_mail"] == ["ex1"]
-
-
 def test_damage_from_an_earlier_update_does_not_become_the_baseline(lab: Lab) -> None:
     """The fault was not repaired before the next update."""
     files, path = lab.world.hosts["ex1"].files, r"C:\Windows\mailops\roll\server.json"
