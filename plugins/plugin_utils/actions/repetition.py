@@ -13,7 +13,8 @@ Every action reads the state before it acts, so nothing is done twice. The cause
 3. Windows restarts by itself after a restart by the run (``restarts.py``).
    Wait: two hours. While that keeps mail offline or a pool waiting, what is left of ``reach_timeout``, but at least
    five minutes. How often: 5 times for a host. Who: a ``repeatable`` action that is not read-only. Once a server has
-   failed, a DAG member is waited for only in its update and its rescue.
+   failed, a DAG member is waited for only in its update and its rescue, and no server since Exchange 2013 after its
+   update.
 4. The domain controller is lost that serves as DNS server or KDC (``reachability.py``).
    Wait: ``reach_timeout``. How often: once, for 4 and 5 together.
    Who: a ``repeatable`` action on a changed host. A read-only task only in a run.
@@ -43,8 +44,9 @@ from ..hosts.session import Session
 from ..hosts.task_memory import OwnJobs
 from ..legacy_loader import legacy_for_node
 from ..reports.record.failure_status import PUT_BACK
-from ..rolling.data_format import Plan, Step, no_step, read_plan, read_step
-from ..run.progress import INSTALLED
+from ..rolling.data_format import Plan, Step, is_modern_turn, no_step, read_plan, read_step
+from ..run.progress import INSTALLED, STATE
+from ..run.run_state import HostState
 from .absences import Absence, is_given_up, is_run_stopping
 from .reachability import wait_for_controller
 from .restarts import forget_restart, last_start, seconds_to_come_back, wait_after_restart
@@ -170,10 +172,12 @@ class Repetition:
     def _wait_after_restart(self, step: Step) -> bool:
         """Return whether Windows has restarted by itself, and the host is back (cause 3)."""
         plan = self.read_plan()
-        if self.session.host in plan["members"] and step["phase"] != PUT_BACK and is_run_stopping(self.variables):
+        turn = plan["turns"].get(self.session.host)
+        is_member = self.session.host in plan["members"] and step["phase"] != PUT_BACK
+        is_done = turn and is_modern_turn(turn) and HostState.of(self.variables.get(STATE)).status == "updated"
+        if (is_member or is_done) and is_run_stopping(self.variables):
             return wait_after_restart(self.session, self.address, 0)
 
-        turn = plan["turns"].get(self.session.host)
         set_failure = self.read_setting("set_failure")
         seconds_left = Absence(self.session).seconds_left(self.read_setting("reach_timeout"))
         seconds = seconds_to_come_back(step, turn, set_failure, seconds_left)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
 from itertools import count
 from pathlib import Path
 from typing import Any
@@ -273,6 +274,23 @@ def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_aga
         (dismounted,) = [database for database in administrator.organization(lab).databases if not database.mounted]
         dismounted.mounted = True
         assert lab.run().outcome == "done"
+
+
+def test_an_updated_server_that_dies_does_not_hold_back_the_news_that_the_next_one_has_failed(tmp_path: Path) -> None:
+    written = estate("exchange-2026-10-su", ex1={"product": "se"}, ex2={"product": "se"})
+    faults = [{"host": "ex2", "on": "install", "do": "exit", "code": 1603}]
+    with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
+
+        def stop_first(kind: str, facts: dict[str, Any]) -> None:
+            if kind == "installer_started" and facts["host"].name == "ex2":
+                lab.world.faults.load([{"host": "ex1", "on": "restart", "do": "late", "minutes": 5000}])
+                lab.world.hosts["ex1"].crash()
+
+        lab.world.observers.append(stop_first)
+        record = lab.run().record
+    assert {problem["host"] for problem in record["problems"]} == {"ex1", "ex2"}
+    # In the lab's time. The two updates take 40 minutes, and the wait for a restart would add more than an hour.
+    assert datetime.fromisoformat(record["ended"]) - datetime.fromisoformat(record["started"]) < timedelta(hours=1)
 
 
 SU = "exchangese-rtm-kb5128895"
