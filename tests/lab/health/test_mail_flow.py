@@ -189,9 +189,11 @@ def test_a_limit_leads_past_a_server_without_mail_only_after_the_cure(tmp_path: 
 
 
 @pytest.mark.release
-@pytest.mark.parametrize("member", ["ex1", "ex2"])
-def test_a_dag_is_updated_although_one_member_has_no_message_tracking(tmp_path: Path, member: str) -> None:
-    with lab_of(tmp_path, DAG) as (lab, installed):
+@pytest.mark.parametrize(("member", "settings"), [("ex1", {}), ("ex2", {}), ("ex2", NAMED)])
+def test_a_dag_is_updated_although_one_member_has_no_message_tracking(
+    tmp_path: Path, member: str, settings: dict[str, str]
+) -> None:
+    with lab_of(tmp_path, DAG, settings=settings) as (lab, installed):
         administrator.server(lab, member).tracks_messages = False
         assert lab.run().outcome == "done"
     assert sorted(installed) == ["ex1", "ex2"]

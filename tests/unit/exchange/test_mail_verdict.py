@@ -48,7 +48,7 @@ def by_way(results: str) -> dict[str, str]:
 )
 def test_each_way_that_has_worked_must_prove_as_much(before: str, after: str, verdict: str) -> None:
     results = by_way(after)
-    test = repeat_working_ways(working_ways(by_way(before)), lambda way, _: sent(results[way]), lambda _: False)
+    test = repeat_working_ways(working_ways(by_way(before)), lambda way, _: sent(results[way]), lambda: False)
     assert test["result"] == verdict
 
 

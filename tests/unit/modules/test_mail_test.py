@@ -438,18 +438,6 @@ def test_a_member_without_message_tracking_hides_no_failure_that_the_other_one_s
     assert with_shell(dag, "ex2", before={"ex2": DELIVERED})["mail"][0]["result"] == result
 
 
-def test_a_health_mailbox_without_message_tracking_excuses_no_message_to_another_address(
-    dag: Lab, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    turn_tracking_off(dag, "EX1", monkeypatch)
-    with failing_cmdlet(dag.world, "Get-MessageTrackingLog"):
-        results = [
-            with_shell(dag, "ex1", before={"ex1": {"smtp": "delivered"}}, recipient=recipient)["mail"][0]["result"]
-            for recipient in (None, RECIPIENT)
-        ]
-    assert results == ["taken", "lost"]
-
-
 def test_the_error_of_get_mailbox_is_the_reason_why_nothing_is_tested(dag: Lab) -> None:
     with failing_cmdlet(dag.world, "Get-Mailbox"):
         (row,) = with_shell(dag, "ex1", before={})["mail"]

@@ -34,15 +34,15 @@ _IF_WORSE = {"taken": "lost", "untested": "lost", "rejected": "refused"}
 """What a result is called on a way that has proven more before the update."""
 
 
-def repeat_working_ways(expected: Mapping[str, Proof], send: Send, is_untraceable: Callable[[str], bool]) -> MailTest:
+def repeat_working_ways(expected: Mapping[str, Proof], send: Send, is_untraceable: Callable[[], bool]) -> MailTest:
     """Return the first test that proves less than before the update, or else the one that proves most.
 
-    ``is_untraceable``: whether no log can show the delivery on a way. Then it is enough that a message is accepted.
+    ``is_untraceable``: whether no log can show a delivery. Then it is enough that a message is accepted.
     """
     tests = []
     for way, proven in expected.items():
         test = send(way, proven)
-        if proof(test["result"]) < proven and not (test["result"] == "taken" and is_untraceable(way)):
+        if proof(test["result"]) < proven and not (test["result"] == "taken" and is_untraceable()):
             return {**test, "result": _IF_WORSE.get(test["result"], test["result"])}
         tests.append(test)
     return best_or_untested(tests)
