@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import datetime, timedelta
 from itertools import count
 from pathlib import Path
@@ -15,6 +16,8 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.faults import administrator
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import playbook as own_playbook
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import last_lines
 
 HOTFIX = "exchange2003-kb912442"
 WEB = {"role": "front_end", "load_balanced": "web", "setup": {"exit_code": 1641}}
@@ -241,6 +244,17 @@ def test_no_service_is_demanded_of_a_retired_server(tmp_path: Path) -> None:
             assert run.status == 0, run.record["problems"]
 
 
+def crash_first_in_update_of_second(lab: Bench) -> Callable[..., None]:
+    """Add an observer that lets ex1 crash when the installer starts on ex2, and return it."""
+
+    def crash(kind: str, facts: dict[str, Any]) -> None:
+        if kind == "installer_started" and facts["host"].name == "ex2":
+            lab.world.hosts["ex1"].crash()
+
+    lab.world.observers.append(crash)
+    return crash
+
+
 @pytest.mark.parametrize(
     ("service", "next_one_fails"),
     [("", False), ("MSExchangeRPC", False), ("", True)],
@@ -257,12 +271,7 @@ def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_aga
         break_at_second_shutdown(lab, "mount DB02")
         if service:
             break_at_second_shutdown(lab, f"start {service}")
-
-        def restart_first(kind: str, facts: dict[str, Any]) -> None:
-            if kind == "installer_started" and facts["host"].name == "ex2":
-                lab.world.hosts["ex1"].crash()
-
-        lab.world.observers.append(restart_first)
+        restart_first = crash_first_in_update_of_second(lab)
         first = lab.run()
         lab.world.observers.remove(restart_first)
         lab.world.hosts["ex1"].services["MSExchangeRPC"].state = "running"
@@ -274,6 +283,20 @@ def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_aga
         (dismounted,) = [database for database in administrator.organization(lab).databases if not database.mounted]
         dismounted.mounted = True
         assert lab.run().outcome == "done"
+
+
+def test_the_rerun_of_an_own_play_names_a_database_that_a_later_crash_has_dismounted(tmp_path: Path) -> None:
+    hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se"}}
+    databases = {"DB01": {"host": "ex1"}, "DB02": {"host": "ex1"}}
+    written = complete({"update": "exchange-2026-10-su", "speed": 0, "hosts": hosts, "databases": databases})
+    faults = [{"host": "ex2", "on": "install", "do": "exit", "code": 1603, "times": 1}]
+    with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
+        break_at_second_shutdown(lab, "mount DB02")
+        restart_first = crash_first_in_update_of_second(lab)
+        play = own_playbook(tmp_path, "exchange_mailbox_server")
+        assert lab.run(play).status == 2
+        lab.world.observers.remove(restart_first)
+        assert "NOT MOUNTED: DB02. Unless that is intended: Mount-Database" in last_lines(lab.run(play))
 
 
 def test_an_updated_server_that_dies_does_not_hold_back_the_news_that_the_next_one_has_failed(tmp_path: Path) -> None:
