@@ -44,7 +44,7 @@
     - name: Check a server that has changed since its update, the groups of Exchange 5.5, the backup, and Windows Update
       ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
       loop: >- # The files to include, usually none
-        {{ (['health_after.yml'] if exchange_roll_due_at_end.checks_health else [])
+        {{ (['run/health_again.yml'] if exchange_roll_due_at_end.checks_health else [])
            + (['run/stopped_services.yml'] if exchange_roll_due_at_end.stopped_services else [])
            + (['run/online_groups.yml'] if exchange_roll_due_at_end.online_groups else [])
            + (['backups.yml'] if exchange_roll_checks_backup else [])
@@ -52,7 +52,6 @@
       loop_control:
         loop_var: exchange_roll_file
       vars:
-        exchange_roll_checks_left: [] # The server has passed its other checks.
         exchange_roll_backup_state: seen # Removes the reminder, if the event log shows the backup.
         # `backup_open`: the backup or the Performance Optimizer was still due. `complete`: the whole plan is done.
         exchange_roll_checks_backup: >-
@@ -111,9 +110,7 @@
         - exchange_roll_due_at_end.checks_health
       block:
         - name: Check the health again
-          ansible.builtin.include_tasks: health_after.yml
-          vars:
-            exchange_roll_checks_left: [] # The server has passed its other checks.
+          ansible.builtin.include_tasks: run/health_again.yml
 
       rescue:
         - name: Record what else went wrong

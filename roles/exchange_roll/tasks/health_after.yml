@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Checks an updated server. update_server.yml imports this. after_server.yml, cleanup.yml and run/clear.yml repeat it
+# Checks an updated server. update_server.yml imports this. after_server.yml and run/health_again.yml repeat it
 # if Windows has restarted since.
 # Parameters: exchange_roll_checks_left (optional).
 

@@ -280,6 +280,23 @@ def test_a_run_that_was_asleep_leaves_its_servers_to_the_one_that_has_taken_them
         assert all(json.loads(hosts[name].files.read(NOTE))["run"] == "theirs" for name in hosts)
 
 
+def test_a_run_leaves_an_updated_server_alone_that_another_run_has_taken_and_restarted(tmp_path: Path) -> None:
+    with bench(complete(SINGLE), tmp_path, extra=QUICK) as lab:
+        first = lab.world.hosts["s1"]
+
+        def take_over(kind: str, facts: dict[str, Any]) -> None:
+            if kind == "installer_started" and facts["host"].name == "s2":
+                claimed(lab, {"s1": 10.0})
+                first.crash()
+                lab.world.clock.after(600, lambda: setattr(search, "state", "stopped"))
+
+        search = first.services["MSExchangeFastSearch"]
+        lab.world.observers.append(take_over)
+        run = lab.run()
+        assert "another run took over s1" in told(run), told(run)
+        assert not first.service_running("MSExchangeFastSearch")
+
+
 def test_a_run_lives_if_it_works_on_any_of_its_servers(tmp_path: Path) -> None:
     """Another run is for one server, and finds the first one silent for long."""
     with bench(complete(SINGLE), tmp_path, extra=QUICK) as lab:

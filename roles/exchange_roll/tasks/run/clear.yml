@@ -19,12 +19,10 @@
     - name: Check the health again if Windows has restarted since the check of the version, and remove a saved plan
       ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
       loop: >- # The files to include, usually none. Only a job of AWX saves its plan on the servers.
-        {{ (['health_after.yml'] if exchange_roll_due_at_end.checks_health else [])
+        {{ (['run/health_again.yml'] if exchange_roll_due_at_end.checks_health else [])
            + (['run/clear_plan.yml'] if exchange_roll_saves_plan else []) }}
       loop_control:
         loop_var: exchange_roll_file
-      vars:
-        exchange_roll_checks_left: [] # The server has passed its other checks.
 
   rescue:
     - name: Record what went wrong
