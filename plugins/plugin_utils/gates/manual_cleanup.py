@@ -2,13 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What an administrator has to clean up after an update: a failed end of Setup, needless mitigations and overrides."""
+"""What an administrator has to clean up after an update: a failed end of Setup, and needless overrides."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from ..dag.names import quote
 from ..formats.organization import SettingOverride
 from ..formats.results import FollowUp
 from ..updates.setup_log import LOG_PATH
@@ -39,20 +38,11 @@ def _needless_workarounds(view: View) -> Iterator[str]:
         return
 
     table = read_data("leftovers.yml")
-    servers = view.organization["servers"]
     builds = {
         host: _build_after(view, host)
         for host in view.readable_hosts
         if view.is_modern(host) and not view.has_only_tools(host)
     }
-
-    for host, build in builds.items():
-        server = servers.get(view.computer_name(host))
-        for name in server["mitigations"] if server else ():
-            entry = table["mitigations"].get(str(name))
-            if entry and _includes_repair(entry["since"], build):
-                command = entry["do"].format(server=quote(view.computer_name(host)))
-                yield f"{host}: the mitigation {name} is no longer needed, and stays active: {entry['why']}. {command}."
 
     # Overrides apply to all servers, and a server without the update still needs them.
     for override in view.organization["overrides"] or []:

@@ -31,14 +31,14 @@ def left(build: str, overrides: list[dict[str, Any]], *updates: str) -> list[str
     ("build", "updates", "words"),
     [
         ("15.2.2562.43", [], ["Set-SettingOverride"]),
-        ("15.2.2562.45", [], ['Blocked @{Add="M2.1.0"}', "Set-SettingOverride"]),
+        ("15.2.2562.45", [], ["Set-SettingOverride"]),
         # The run installs the repair.
         (
             "15.2.2562.43",
             ["exchangese-rtm-kb5128895"],
-            ['Blocked @{Add="M2.1.0"}', "Remove-SettingOverride", "Set-Setting"],
+            ["Remove-SettingOverride", "Set-Setting"],
         ),
-        ("15.2.2956.6", [], ['Blocked @{Add="M2.1.0"}', "Remove-SettingOverride", "Set-Setting"]),
+        ("15.2.2956.6", [], ["Remove-SettingOverride", "Set-Setting"]),
     ],
 )
 def test_it_is_due_with_the_update(build: str, updates: list[str], words: list[str]) -> None:

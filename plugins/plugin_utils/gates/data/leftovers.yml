@@ -4,18 +4,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Workarounds that administrators have to remove once an update has repaired the problem, because no update removes them.
-# V: Microsoft's posts on the security updates of 2026, KB5127092, and its page on the mitigation service.
+# List no protection here, such as a mitigation: a later vulnerability can need it again, and nothing recalls a release.
+# V: Microsoft's posts on the security updates of 2026, and KB5127092.
 #   since  the first repaired build of each cumulative update; newer cumulative updates contain the repair, too. Empty if
 #          the problem was repaired elsewhere
 #   why    the harm that it does if it remains
-#   do     the command that removes it; {server} is the name of a server in quotes
-mitigations:
-  M2.1.0:
-    since: [15.1.2507.71, 15.2.1544.43, 15.2.1748.48, 15.2.2562.45]
-    why: it breaks the printing of calendars and pictures in messages, and leaves OWACalendar.Proxy unhealthy
-    do: >-
-      Set-ExchangeServer -Identity {server} -MitigationsBlocked @{{Add="M2.1.0"}}, then delete the outbound rule "EEMS M2.1 OWA
-      CSP - outbound" of owa in IIS Manager (Default Web Site, URL Rewrite)
+#   do     the command that removes it
 overrides:
   DisableBlockSharedAndUserMailboxHeaders:
     since: [15.1.2507.73, 15.2.1544.46, 15.2.1748.51, 15.2.2562.49]
