@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lab's command line: rehearse, nights, practice, serve, replay, stop, check."""
 
-from __future__ import annotations
-
 import argparse
 import shlex
 import signal

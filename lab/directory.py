@@ -3,22 +3,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Search the directory: the root entry, filters and attribute selection over the current entries of the world."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import sansldap
 from sansldap import SearchScope
 
 from .exchange.forest import shows_upgrade
-
-if TYPE_CHECKING:
-    from .faults import Fault
-    from .world import World
+lazy from .faults import Fault
+lazy from .world import World
 
 Attributes = dict[str, list[str]]
 #: Attributes as they are sent. Security identifiers are bytes.

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Errors of the lab: Win32 error codes, mistakes in an estate, and the end of a process."""
 
-from __future__ import annotations
-
 NO_POWERSHELL = "This server is simulated, and runs no PowerShell scripts, so no modules of ansible.windows either."
 """The lab's own answer to a site's Windows task, which would otherwise look like a fault of a server."""
 

@@ -3,17 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faults from an estate's file, which strike at their moment."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .errors import EstateError
-
-if TYPE_CHECKING:
-    from .world import World
+lazy from .world import World
 
 #: What a fault belongs to -> its moment -> what can happen then.
 KNOWN: dict[str, dict[str, set[str]]] = {

@@ -3,16 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The journal, with one line for each command or call that the lab received."""
 
-from __future__ import annotations
-
 import json
 import re
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TextIO
+from typing import Any, TextIO
 
-if TYPE_CHECKING:
-    from .world import World
+lazy from .world import World
 
 Entry = dict[str, Any]
 

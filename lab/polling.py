@@ -12,8 +12,6 @@ each further round. This can be wrong, because several checks in a row send the 
 pass in one leap then, but in steps that grow while nothing happens.
 """
 
-from __future__ import annotations
-
 from enum import Enum
 
 #: Number of recent requests to compare with. The small ones cover at least two rounds of a client.

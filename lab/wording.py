@@ -7,8 +7,6 @@ They are in ``lab/texts/<language>.yml``, each with a mark that shows how certai
 language is printed in English.
 """
 
-from __future__ import annotations
-
 import functools
 from pathlib import Path
 from typing import Any

@@ -7,13 +7,11 @@ Everything is read and written while `world.clock.lock` is held. A request handl
 runs the command, calls `end_call` and releases the lock. It waits only by means of `world.clock`.
 """
 
-from __future__ import annotations
-
 import random
 from collections import Counter, defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .errors import Win32Error
 from .faults import Fault, Faults
@@ -24,18 +22,16 @@ from .windows.clock import Clock
 from .windows.context import Account, Context, make_context
 from .windows.files import ACCESS_DENIED, BAD_NET_NAME, BAD_NETPATH, Share
 from .windows.mishaps import Mishaps
-
-if TYPE_CHECKING:
-    from .exchange.backups import Backups
-    from .exchange.human_operator import HumanOperator
-    from .exchange.installer import Packages
-    from .exchange.servers import Directory
-    from .exchange.stores import Stores
-    from .invariants.referee import Referee
-    from .shell.run import Result
-    from .windows.cluster import Cluster
-    from .windows.failover import FailoverCluster
-    from .windows.host import Host
+lazy from .exchange.backups import Backups
+lazy from .exchange.human_operator import HumanOperator
+lazy from .exchange.installer import Packages
+lazy from .exchange.servers import Directory
+lazy from .exchange.stores import Stores
+lazy from .invariants.referee import Referee
+lazy from .shell.run import Result
+lazy from .windows.cluster import Cluster
+lazy from .windows.failover import FailoverCluster
+lazy from .windows.host import Host
 
 LOGON_FAILURE = 1326
 #: Seconds that a client is assumed to wait between two equal requests at speed 0.

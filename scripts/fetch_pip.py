@@ -7,8 +7,6 @@ For a Python that came without pip and without ensurepip (Debian keeps both in p
 wheel can be run as it is. pip's settings index-url, cert and proxy apply, from the environment or pip.conf.
 """
 
-from __future__ import annotations
-
 import configparser
 import hashlib
 import http.client

@@ -6,8 +6,6 @@
 ansible-galaxy takes whatever galaxy.yml does not exclude, even an inventory or the password of a vault.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

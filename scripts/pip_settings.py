@@ -6,8 +6,6 @@
 As a program, it ends with 0 if they say where packages come from: a site's own index, its proxy, or no index at all.
 """
 
-from __future__ import annotations
-
 import configparser
 import os
 import sys
@@ -38,7 +36,7 @@ def has_own_source() -> bool:
     """Return whether pip does not go straight to the public index."""
     try:
         return any(map(pip_setting, ("index-url", "proxy", "no-index")))
-    except (configparser.Error, ValueError):
+    except configparser.Error, ValueError:
         # pip says what is wrong with its file. This error may quote a password.
         return True
 

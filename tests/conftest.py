@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The same environment for all tests on every machine."""
 
-from __future__ import annotations
-
 import gc
 import os
 import signal

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Give servers up to Exchange 2003 what years of use leave: updates, entries in their logs, cluster resources."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

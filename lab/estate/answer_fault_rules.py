@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check odd answers among the faults: which source can give which answer, and on which machines it exists."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -6,8 +6,6 @@
 Missing values are those of the lab's package with the same key, or else the usual ones of its kind.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..exchange.modern_exchange import products

@@ -9,8 +9,6 @@ activation_suspended, failed_indexes, burst_seconds, lag_hours, recovery, mounte
 `databases`: host, recovery, mounted.
 """
 
-from __future__ import annotations
-
 import zlib
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check faults beyond the schema: what can happen at which moment, and names that must exist."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

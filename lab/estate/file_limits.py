@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Limits of the files that the lab reads: size, number of parts, and levels."""
 
-from __future__ import annotations
-
 import errno
 import json
 from collections.abc import Iterator
@@ -58,7 +56,7 @@ def read_object(path: Path) -> dict[str, Any]:
     content = read_bytes(path, RESULT)
     try:
         found = json.loads(content) if sum(map(content.count, b"[{,:")) <= RESULT.parts else None
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         found = None
     if not isinstance(found, dict):
         raise OSError(errno.EINVAL, f"expected a JSON object with at most {RESULT.parts:,} keys and values", str(path))

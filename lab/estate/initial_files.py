@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files and folders that are on a host before the run (``files``): their rules, and how they are created."""
 
-from __future__ import annotations
-
 import dataclasses
 import random
 import string

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tables of what an estate may contain."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..tables import table

@@ -26,8 +26,6 @@
 * `dags` and `databases`, as `dags.py` completes them.
 """
 
-from __future__ import annotations
-
 import copy
 import re
 from collections.abc import Iterable

@@ -6,8 +6,6 @@
 In doubt an update is included, because the result serves to find what can never happen.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from .custom_packages import packages_of

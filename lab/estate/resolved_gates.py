@@ -7,8 +7,6 @@ A model that was captured days before the run has pending restarts, open console
 run on the model, but not the real one, because the gates have them resolved first.
 """
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Collection
 from typing import Any

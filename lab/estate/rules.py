@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check an estate beyond the schema: limits of Windows and Exchange, names that must exist."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..exchange.configuration import files_of

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Collect the mistakes of one document, each with its place and what was expected."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from .limits import Estate

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The updates of an estate that have no package: those of Windows Update, a pending restart, a site's own tools."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..tables import table

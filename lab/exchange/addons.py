@@ -8,18 +8,14 @@ lab's own switch, as for service packs. InterOrg Replication is updated by copyi
 service is stopped [I, Q238573].
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from ..windows.services import Service
 from .dialogs import dialog
 from .servers import level_version
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import Context
+lazy from ..windows.host import Host
+lazy from ..world import Context
 
 PART = "addon"
 FATAL = 1603

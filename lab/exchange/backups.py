@@ -14,11 +14,9 @@ The engine of Exchange 5.5 (ESE97) names no file. It writes 104 at the end [V, Q
 Q251410]. That 102 and 103 begin a backup is [I]. The lab gives them the later engine's texts.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from math import inf
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import sentence
 from ..windows.clock import Handle
@@ -26,10 +24,8 @@ from ..windows.systems import TODAY
 from ..wording import wording
 from .databases import SIZE, Database
 from .modern_exchange import TOOLS
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 HOUR = 3600.0
 SYSTEM_STATE = "system_state"

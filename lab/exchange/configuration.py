@@ -3,15 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Custom settings in `web.config` and similar files, and their replacement by setup (data/configuration.yml)."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from xml.sax.saxutils import quoteattr
 
 from ..tables import table
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 _ROUTING = "Microsoft.Exchange.Data.Transport.Routing.RoutingAgent"
 

@@ -8,18 +8,14 @@ the setup program. Sources disagree whether it also replaces the attributes in t
 exist; an article on 2000 SP3: it does), so the estate decides with `overwrites_maps`.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from ..windows.files import Entry
 from ..windows.services import Service
 from .dialogs import dialog
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import Context, World
+lazy from ..windows.host import Host
+lazy from ..world import Context, World
 
 MAPS = ("local.map", "remote.map")
 LOG = "C:\\ADC Setup.log"

@@ -12,10 +12,8 @@ are removed, when the new ones are `unpacked`, at each role, and before it is `r
 No source says whether there are watermarks before the first role, so `setup.watermarks` of an estate chooses that.
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
+lazy from collections.abc import Sequence
 
 from ..faults import BUSY
 from ..tables import table
@@ -28,12 +26,8 @@ from .modern_exchange import TOOLS, cumulative, products, service_rows, show_ver
 from .preparation import lacking, prepare
 from .prerequisites import cannot_remove, refused
 from .programs import set_exchange_files
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from ..faults import Fault
-    from ..windows.services import Service
+lazy from ..faults import Fault
+lazy from ..windows.services import Service
 
 LOG = "C:\\ExchangeSetupLogs\\ExchangeSetup.log"
 #: Snapshot of the services' start types. Setup names such files by kind and time; that it deletes it at the end: [R].

@@ -7,18 +7,14 @@ A server has one storage group with a mailbox store and a public folder store; E
 directory. Names of the files and folders that setup creates: [R].
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import sentence, table
 from ..windows.files import Volume
-
-if TYPE_CHECKING:
-    from ..windows.cluster import Group
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.cluster import Group
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 SIZE = {"mailbox": 26, "public": 9, "directory": 4}
 #: Registry values with the database paths of Exchange 5.5 [V, a disaster recovery paper of Microsoft's].

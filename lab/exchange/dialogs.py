@@ -3,13 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Windows of programs that wait for an answer, often in a session without a user."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from ..windows.processes import Process
-    from ..world import Context
+lazy from ..windows.processes import Process
+lazy from ..world import Context
 
 #: Seconds for which a foreground call waits for a dialog that no user sees.
 SHELL_PATIENCE = 7200.0

@@ -7,8 +7,6 @@ Switches, sites and rights: [V, the vendor's document on preparing Active Direct
 refuses: [V, setup logs that Microsoft's support has published]. How long it takes: [R].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from .cumulative_setup import CumulativeSetup

@@ -8,18 +8,14 @@ module for Exchange waits for its queues that way]. Performance counters show th
 lists, class and properties in the queries of monitoring tools]. How much mail there is, and how fast it leaves: [R].
 """
 
-from __future__ import annotations
-
 import string
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..windows.context import Account
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..windows.wmi import Instance
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..windows.wmi import Instance
+lazy from ..world import World
 
 ROLE = "edge"
 SERVICE = "MSExchangeTransport"

@@ -8,10 +8,8 @@ Exchange [V, a team blog and KB 887722]. The store upgrades the databases when i
 hotfix of the store [V, KB 328839].
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .servers import (
     INFORMATION_STORE,
@@ -22,13 +20,11 @@ from .servers import (
     level_version,
     set_virtual_server,
 )
-
-if TYPE_CHECKING:
-    from ..windows.clock import Flow
-    from ..windows.cluster import Group, Resource
-    from ..windows.host import Host
-    from ..windows.registry import Tree, Values
-    from .databases import Database
+lazy from ..windows.clock import Flow
+lazy from ..windows.cluster import Group, Resource
+lazy from ..windows.host import Host
+lazy from ..windows.registry import Tree, Values
+lazy from .databases import Database
 
 STORE = "MSExchangeIS"
 #: "Successfully upgraded database to version ..." and "Database is too new ...": [V, Q244976] for 5.5, where the

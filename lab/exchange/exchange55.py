@@ -6,21 +6,17 @@
 Each service of a clustered server is a Generic Service resource of one group [V, Q290651].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from fnmatch import fnmatchcase
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from .optimizer import build_tuning, restore_tuning, tuning_of
 from .running_services import exchange_services
 from .servers import level_version
-
-if TYPE_CHECKING:
-    from ..windows.cluster import Cluster, Group, Resource
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.cluster import Cluster, Group, Resource
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 ATTENDANT = "MSExchangeSA"
 STORE = "MSExchangeIS"

@@ -3,9 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The builder of features that only some hosts have."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .addons import build_addons
 from .edge import ROLE as EDGE
@@ -13,9 +11,7 @@ from .edge import build_edge
 from .exchange55 import build_exchange55
 from .exchange2000 import follow_store
 from .monitors import watch
-
-if TYPE_CHECKING:
-    from ..world import World
+lazy from ..world import World
 
 
 def build_additions(world: World) -> None:

@@ -6,15 +6,11 @@
 Objects, classes and attributes: [V, MS-ADTS]. Only estates with Exchange 2013 or later have these entries.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from .servers import escaped
-
-if TYPE_CHECKING:
-    from ..world import World
+lazy from ..world import World
 
 
 def schema_master(world: World) -> str:

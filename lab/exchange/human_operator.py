@@ -8,11 +8,10 @@ The operator checks the notes of the runs whenever the world has changed. If a r
 If the note on the server says how to report a failure, he does so. `operator_setup.py` has his habits at a Setup.
 """
 
-from __future__ import annotations
-
 import shlex
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
+lazy from collections.abc import Callable
 
 from ..windows.clock import Handle
 from . import operator_packages
@@ -20,14 +19,10 @@ from .installations import run as run_installer
 from .operator_prompt import NOTE, Prompt
 from .operator_setup import Habit, SetupVisit, at_console, confirm_soon, failure_of
 from .servers import upgrade_virtual_server
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from ..windows.cluster import Group
-    from ..windows.files import Entry
-    from ..windows.host import Host
-    from ..world import Context, World
+lazy from ..windows.cluster import Group
+lazy from ..windows.files import Entry
+lazy from ..windows.host import Host
+lazy from ..world import Context, World
 
 #: Folders where a run leaves its notes: on the drive of Windows, or in the folder of Windows.
 _BESIDE = "C:\\mailops"

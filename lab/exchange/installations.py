@@ -3,10 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Running a file of an update package: choosing its installer, or unpacking it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 
 from ..tables import table
 from .addons import PART, run_setup
@@ -20,10 +18,8 @@ from .installer import CANCELLED, FIRST_PAGE, Installation
 from .installers_55 import GuiHotfix, ServicePack55
 from .installers_2000 import RequiringHotfix, SuiteInstallation
 from .security_updates import SecurityUpdate
-
-if TYPE_CHECKING:
-    from ..windows.files import Entry
-    from ..world import Context
+lazy from ..windows.files import Entry
+lazy from ..world import Context
 
 
 class Running(Protocol):

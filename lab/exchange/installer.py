@@ -8,12 +8,10 @@ program (a task) or in a foreground call. The lab's own rule, as no source descr
 accepts `/unattend` or `/unattendfile FILE`; without them it hangs if no user sees its window.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..errors import EstateError, Win32Error
 from ..faults import BUSY
@@ -24,12 +22,10 @@ from .dialogs import dialog
 from .media import place_medium
 from .programs import set_exchange_files
 from .servers import for_windows_of
-
-if TYPE_CHECKING:
-    from ..faults import Fault
-    from ..windows.files import Volume
-    from ..windows.host import Process
-    from ..world import Context, World
+lazy from ..faults import Fault
+lazy from ..windows.files import Volume
+lazy from ..windows.host import Process
+lazy from ..world import Context, World
 
 FATAL = 1603
 #: 0xC0000005 as the command prompt shows it: Windows has ended the program after an access violation [V, NTSTATUS].

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Special installers: the suite's own service pack, and updates that require a hotfix."""
 
-from __future__ import annotations
-
 from ..tables import table
 from .installer import Installation
 from .servers import for_windows_of

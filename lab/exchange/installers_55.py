@@ -8,10 +8,8 @@ them online again without moving the group. On the other node ("Update Node") it
 order, KB 328839, Q248635; how it refuses: U]. It needs no restart. A hotfix does not support clusters [V, Q271634].
 """
 
-from __future__ import annotations
-
 import dataclasses
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from ..windows.environment import is_system
@@ -19,11 +17,9 @@ from .dialogs import dialog
 from .exchange55 import file_in_use, group_of, owns, resources_of, set_libraries
 from .installer import FATAL, Installation
 from .running_services import exchange_services
-
-if TYPE_CHECKING:
-    from ..windows.clock import Background
-    from ..windows.cluster import Group
-    from ..world import Context
+lazy from ..windows.clock import Background
+lazy from ..windows.cluster import Group
+lazy from ..world import Context
 
 #: The directory can take 10 to 15 minutes to stop [V, BORK excc14_29].
 _PATIENCE = 1800.0

@@ -3,14 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The media of cumulative updates, unpacked on the share; only the files that are read or run."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..windows.files import Entry
-
-if TYPE_CHECKING:
-    from ..windows.files import Volume
+lazy from ..windows.files import Volume
 
 #: The file whose version is that of the medium [V, michelderooij/Install-Exchange15].
 _VERSION = "Setup\\ServerRoles\\Common\\ExSetup.exe"

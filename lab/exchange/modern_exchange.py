@@ -3,16 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange 2013 to Subscription Edition on a host: its build, its services, its registry keys, its programs."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from .servers import escaped
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..windows.registry import Tree
+lazy from ..windows.host import Host
+lazy from ..windows.registry import Tree
 
 #: The role of a computer with only the management tools.
 TOOLS = "tools"

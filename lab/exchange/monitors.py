@@ -7,17 +7,13 @@ It does so even while an update is being installed, so that files are in use. A 
 [V, Q177221, Q245838]. Suspending monitors (`admin /t nr`) does not prevent the restart [V, Q177221].
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from .exchange55 import ATTENDANT
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..windows.processes import Process
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..windows.processes import Process
+lazy from ..world import World
 
 CAUSES = ("command", "installer", "killed")
 

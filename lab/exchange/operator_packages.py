@@ -6,18 +6,14 @@
 The lab's share stands in for his CD, because it has every package.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from .installations import is_program
 from .installations import run as run_installer
-
-if TYPE_CHECKING:
-    from ..windows.files import Entry
-    from ..world import Context, World
+lazy from ..windows.files import Entry
+lazy from ..world import Context, World
 
 #: A path that a server can open: on a drive, or on a share.
 _WINDOWS_PATH = re.compile(r"\w:\\|\\\\")

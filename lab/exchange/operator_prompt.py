@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the operator reads in the note with which a run calls him."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

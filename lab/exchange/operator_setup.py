@@ -8,12 +8,10 @@ it, types the commands, runs Setup, and answers No to its restart. Then he repor
 or deletes the mark that the prompt names if the run still waits.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from enum import StrEnum
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..errors import EstateError, Win32Error
 from . import operator_packages
@@ -22,10 +20,8 @@ from .installations import cancel as cancel_installer
 from .installations import run as run_installer
 from .installer import SUCCESS
 from .operator_prompt import NOTE, Prompt
-
-if TYPE_CHECKING:
-    from ..windows.host import Host, Process
-    from ..world import Context
+lazy from ..windows.host import Host, Process
+lazy from ..world import Context
 
 #: Minutes between two things that he does.
 _PAUSE = 3

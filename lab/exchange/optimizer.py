@@ -9,21 +9,16 @@ services, it never ends [V, Q263718]. On a cluster the registry checkpoints rest
 come online [V, Q278464]. Undocumented details, such as the values, are in data/optimizer.yml.
 """
 
-from __future__ import annotations
-
 import configparser
 import dataclasses
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..tables import table
 from .dialogs import dialog
 from .running_services import exchange_services
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..windows.processes import Process
-    from ..world import Context
+lazy from ..windows.host import Host
+lazy from ..windows.processes import Process
+lazy from ..world import Context
 
 SERVICES = "HKLM\\SYSTEM\\CurrentControlSet\\Services"
 IMAGE = "perfwiz.exe"

@@ -3,15 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Features of some hosts: databases that the store upgrades, Small Business Server 2000, parts of Exchange 5.5."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from .edge import EdgeTransport
-    from .update_client import UpdateClient
+lazy from ..windows.host import Host
+lazy from .edge import EdgeTransport
+lazy from .update_client import UpdateClient
 
 
 @dataclass

@@ -8,17 +8,13 @@ It is made on the schema master; an entry keeps its `history`, because replicati
 time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from .forest import schema_master, site_of
 from .servers import escaped
-
-if TYPE_CHECKING:
-    from ..world import World
+lazy from ..world import World
 
 PARTS = ("schema", "organization", "domain")
 _ORGANIZATION = "msExchOrganizationContainer"

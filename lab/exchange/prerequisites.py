@@ -6,15 +6,11 @@
 A host has all of them, except those that it `lacks` in the estate. Their keys and files are in data/prerequisites.yml.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..windows.registry import Tree
+lazy from ..windows.host import Host
+lazy from ..windows.registry import Tree
 
 #: The product code of Exchange 2016 and later [V, public installation scripts].
 _CODE = "cd981244-e9b8-405a-9026-6aeb9dcef1f1"

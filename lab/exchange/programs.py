@@ -3,14 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange's own programs on a host."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from . import modern_exchange, prerequisites
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 _FILES = ("store.exe", "mad.exe", "exsetdata.dll")
 

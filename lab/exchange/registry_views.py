@@ -3,10 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Registry views of the simulated system: Exchange, updates, Windows, services, the cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from ..tables import table
 from ..windows.balancing import registry_view
@@ -20,10 +17,8 @@ from .forest import site_of_host
 from .modern_exchange import products as products_of_today
 from .modern_exchange import registry_view as today_view
 from .update_client import KEY as WINDOWS_UPDATES
-
-if TYPE_CHECKING:
-    from ..windows.cluster import Resource
-    from ..windows.host import Host
+lazy from ..windows.cluster import Resource
+lazy from ..windows.host import Host
 
 SOFTWARE = "HKLM\\SOFTWARE\\Microsoft"
 SYSTEM = "HKLM\\SYSTEM\\CurrentControlSet"

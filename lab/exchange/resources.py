@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The rules by which Exchange's resources come online on a node."""
 
-from __future__ import annotations
-
 from ..windows.cluster import Group, Resource, Rules
 from ..windows.host import Host
 from .exchange55 import comes_online as comes_online_55

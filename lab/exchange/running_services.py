@@ -3,12 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The running services of Exchange."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 
 def exchange_services(host: Host) -> list[str]:

@@ -13,8 +13,6 @@ exit code then: [U]. Without /norestart, Windows Installer restarts Windows if i
 options]. The log of the .exe, and the name of an update in events: [V, Microsoft Q&A 1158449].
 """
 
-from __future__ import annotations
-
 from functools import cached_property
 
 from ..windows import installer_service

@@ -9,17 +9,13 @@ resource stays online, too [R]. The nightly maintenance of a mounted store ends 
 two, and the order of all strings: [R].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .databases import Database
 from .servers import INFORMATION_STORE
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 WITH_STORES = ("2000", "2003")
 #: Kind of store -> its name in a fault, whatever the language.

@@ -9,19 +9,15 @@ cumulative one replaces its predecessor among the hotfixes [I, wazuh/wazuh#14134
 connection [V, ansible.windows#531].
 """
 
-from __future__ import annotations
-
 import re
 import uuid
 from collections import Counter
 from collections.abc import Collection, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from .windows_updates import RESTART
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 Offer = dict[str, Any]
 Result = dict[str, Any]

@@ -7,8 +7,6 @@ Exit codes, and that wusa.exe refuses to work in a remote session: [V, KB 949545
 "not applicable" [V, dsccommunity/xWindowsUpdate#29].
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..faults import BUSY

@@ -3,16 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure how long virtual servers are unavailable."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..exchange.exchange2000 import has_update
-
-if TYPE_CHECKING:
-    from ..windows.cluster import Group
-    from ..world import World
+lazy from ..windows.cluster import Group
+lazy from ..world import World
 
 #: Services without which a virtual server is unavailable.
 SERVING = ("MSExchangeSA", "MSExchangeIS")

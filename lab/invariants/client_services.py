@@ -3,17 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The witness's view of one server: its client protocols, its incoming mail, and the servers that cover for it."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ..exchange.mail import receivers
 from ..powershell.organization import ACTIVE
 from ..powershell.web import PROTOCOLS, WEB
-
-if TYPE_CHECKING:
-    from ..powershell.organization import Server
-    from ..windows.host import Host
+lazy from ..powershell.organization import Server
+lazy from ..windows.host import Host
 
 #: The steps of incoming mail: a server accepts it, and since Exchange 2013 a Transport service delivers it.
 SMTP = "smtp"

@@ -3,18 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Rule 10: find passwords of the estate that a run has exposed."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from .referee import Violation
-
-if TYPE_CHECKING:
-    from ..windows.files import Entry
-    from ..world import World
+lazy from ..windows.files import Entry
+lazy from ..world import World
 
 #: Records that a run writes for people to read.
 RECORDS = ("record.json", "record.html")

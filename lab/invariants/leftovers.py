@@ -6,17 +6,12 @@
 Windows' own traces do not count: event logs, the profiles and services of users, and the folder of Windows Installer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ..windows.environment import profiles_of
-
-if TYPE_CHECKING:
-    from ..windows.file_entries import Entry
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.file_entries import Entry
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 CHANNEL = "lab"
 NOTHING = "left behind: nothing"

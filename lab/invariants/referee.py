@@ -32,13 +32,11 @@ the numbers of the invariants:
 * 22: a scanner is started before the mail (`referee_scanners.py`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..exchange.exchange2000 import has_update
 from ..exchange.forest import shows_upgrade
@@ -54,13 +52,11 @@ from .referee_services import WatchedServices, running_antivirus
 from .referee_sets import SetReferee
 from .trust import TrustReferee
 from .witness import Witness
-
-if TYPE_CHECKING:
-    from ..faults import Fault
-    from ..windows.cluster import Cluster, Group, Node, Resource
-    from ..windows.host import Host
-    from ..windows.services import Service
-    from ..world import World
+lazy from ..faults import Fault
+lazy from ..windows.cluster import Cluster, Group, Node, Resource
+lazy from ..windows.host import Host
+lazy from ..windows.services import Service
+lazy from ..world import World
 
 #: Time in which the run may still send commands before it can know of a failure: real seconds, which are multiplied by
 #: the speed, or simulated seconds at speed 0.

@@ -10,18 +10,14 @@ There is one exception: if the group has failed over from the only node with the
 Rule 3: no updates on two nodes at once. What is useless but harmless becomes a note.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..exchange.exchange55 import group_of, owns, resources_of
 from ..exchange.exchange2000 import has_update
-
-if TYPE_CHECKING:
-    from ..windows.cluster import Group
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.cluster import Group
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 Judge = Callable[["Host", int, str], None]
 _WORKING = ("online", "online_pending", "offline_pending")

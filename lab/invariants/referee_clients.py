@@ -9,17 +9,13 @@ Any other cause is the site's choice. The estate says what the operator accepts:
 `client_cover`, that of `services_enabled` for a retired partner, or a health check that is set to `continue`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .client_services import BROKEN, BY_HEALTH, ON_REQUEST, OUT_OF_POOL
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
-    from .witness import Witness
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .witness import Witness
 
 #: The setting with which a site accepts each fault.
 _SETTINGS = {BY_HEALTH: "mailops_exchange_components_failure", BROKEN: "mailops_exchange_web_failure"}

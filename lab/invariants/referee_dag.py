@@ -17,21 +17,17 @@ A database without copies is unavailable with its server, which an operator has 
 judged.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..exchange.exchange2000 import has_update
 from .availability import Outage, summary
-
-if TYPE_CHECKING:
-    from ..powershell.copies import Copy, Database
-    from ..powershell.dags import Dag
-    from ..powershell.organization import Organization
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..powershell.copies import Copy, Database
+lazy from ..powershell.dags import Dag
+lazy from ..powershell.organization import Organization
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 #: Queue lengths above which Active Manager does not activate a copy at once [V].
 _TO_COPY = 10

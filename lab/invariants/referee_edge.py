@@ -8,16 +8,12 @@
 * 14: after the run, the state of the transport service is as before.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..exchange.edge import SERVICE, EdgeTransport
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 
 class EdgeReferee:

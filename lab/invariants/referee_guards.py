@@ -9,17 +9,13 @@
 * 20: no server is returned to service while its Setup or security update has broken off.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .referee_dag import unfinished
-
-if TYPE_CHECKING:
-    from ..powershell.organization import Organization, Server
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..powershell.organization import Organization, Server
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 _TRANSPORT = "MSExchangeTransport"
 

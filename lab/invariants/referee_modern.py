@@ -11,11 +11,9 @@
 * 15: no cumulative update starts before the directory is prepared for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..exchange.preparation import behind
 from ..powershell.organization import CALLS
@@ -26,12 +24,10 @@ from .referee_dag import DagReferee, has, needs_maintenance, unfinished
 from .referee_guards import GuardReferee
 from .referee_sites import SiteReferee
 from .restrictions import ACTIVE, PAUSED, lifted, restrictions, suspended
-
-if TYPE_CHECKING:
-    from ..powershell.organization import Organization, Server
-    from ..windows.host import Host
-    from ..world import World
-    from .witness import Witness
+lazy from ..powershell.organization import Organization, Server
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .witness import Witness
 
 Asked = dict[str, dict[str, str]]
 _TRANSPORT = "HubTransport"

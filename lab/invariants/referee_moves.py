@@ -7,13 +7,10 @@ The same move may be repeated. A group that is not online may be moved to bring 
 the server on which it was active at first, or to its preferred one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 
 class MoveReferee:

@@ -8,15 +8,11 @@ not judged where Setup, a restart or a failover starts Exchange. Neither is a si
 services have to run before its last installers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .referee_services import is_scanner
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 
 class ScannerReferee:

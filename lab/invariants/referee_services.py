@@ -7,16 +7,12 @@ Not compared are the state of services that start or stop by themselves, service
 keeps from starting, and what the Cluster service starts and stops.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..windows.services import Service
+lazy from ..windows.host import Host
+lazy from ..windows.services import Service
 
 #: Causes that belong to the run.
 _BY_THE_RUN = ("command", "installer")

@@ -12,18 +12,14 @@ What the run does not cause is not judged: a set that was mixed at the start, or
 without a balancer (`balancer: none`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..exchange.exchange2000 import has_update
 from ..windows.balancing import NONE, BalancedSet, Member
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 #: Events that can change which members serve, or their versions.
 WATCHED = ("rotation", "service", "up", "down", "unreachable", "installer_started", "installer_ended")

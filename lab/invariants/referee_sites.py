@@ -12,15 +12,12 @@ A server counts as out of service from the moment in which it takes no more mail
 administrator has put into maintenance before the run does not count. One that is switched off serves nobody.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from ..powershell.organization import Organization, Server
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..powershell.organization import Organization, Server
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 
 class SiteReferee:

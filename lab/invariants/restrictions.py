@@ -6,13 +6,8 @@
 Two results can be compared: a sentence that is missing in the later one was lifted, a new one was added.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from ..powershell.organization import Organization, Server
-    from ..windows.host import Host
+lazy from ..powershell.organization import Organization, Server
+lazy from ..windows.host import Host
 
 ACTIVE = "Active"
 PAUSED = "its node is paused"

@@ -3,13 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Describe what was in service before a run and is not after it, from the referee's final states of both moments."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from .witness import Witness
+lazy from .witness import Witness
 
 State = dict[str, Any]
 #: Maximum number of services named in a sentence.

@@ -9,18 +9,14 @@ releases, may be read even if others wrote them, because only the owner shows th
 not be run.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..windows import identities, rights
 from ..windows.unprivileged_user import NAME, NOBODY
-
-if TYPE_CHECKING:
-    from ..windows.file_entries import Entry
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.file_entries import Entry
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 #: Accounts that administer a server anyway.
 _TRUSTED = (identities.ADMINISTRATORS, identities.SYSTEM, identities.TRUSTED_INSTALLER)

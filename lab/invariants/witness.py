@@ -7,24 +7,19 @@ It reads the lab's present state alone: no file of a run, and nothing that was b
 lack is. The referee and the tests compare a run's acts and words with its answers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import cache
-from typing import TYPE_CHECKING
 
 from ..powershell.organization import ACTIVE, WIDE
 from ..powershell.web import WEB
 from ..windows.failover import UP, cluster_of
 from .availability import is_online
 from .client_services import MAIL, TRANSPORT, obstacles, partners_of
-
-if TYPE_CHECKING:
-    from ..powershell.copies import Database
-    from ..powershell.organization import Organization, Server
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..powershell.copies import Database
+lazy from ..powershell.organization import Organization, Server
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 DOWN = "down"
 OUT_OF_SERVICE = "out_of_service"

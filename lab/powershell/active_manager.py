@@ -7,22 +7,18 @@ It emits ``database_away``, ``database_moved`` and ``database_back`` to the worl
 ``database`` (names), ``host`` (where the database is active) and ``cause``: command, failover or home.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..windows.clock import Course, Handle
 from .copies import LOOKED_OVER, REPLICATION, STORE, Database
 from .dags import NOTICED, Dag
 from .error_records import Problem
-
-if TYPE_CHECKING:
-    from ..windows.failover import FailoverCluster
-    from ..windows.host import Host
-    from ..world import World
-    from .organization import Server
+lazy from ..windows.failover import FailoverCluster
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .organization import Server
 
 
 def carry_out(world: World, work: Iterator[float]) -> None:

@@ -6,15 +6,11 @@
 An active copy cannot be suspended, so the administrator waits until it is passive.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .copies import Copy, Database
-
-if TYPE_CHECKING:
-    from ..world import World
-    from .organization import Organization
+lazy from ..world import World
+lazy from .organization import Organization
 
 COMMENT = "Suspended by another administrator"
 

@@ -6,21 +6,17 @@
 A server can be queried about another one. Only results about the server that the fault names are changed.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .calls import Results
 from .cmdlets import unknown
 from .error_records import Problem
 from .objects import Thing, Word, strings
 from .organization import ACTIVE, Organization, Server
-
-if TYPE_CHECKING:
-    from ..faults import Fault
-    from ..world import World
+lazy from ..faults import Fault
+lazy from ..world import World
 
 #: Parameters, and then properties, that name the server which a result is about.
 _ASKED = ("Server", "Identity")

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Cmdlets for certificates, and for the settings that show what a certificate is used for."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from .common import (

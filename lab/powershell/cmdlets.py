@@ -8,8 +8,6 @@ component states and services [V]; names in the documentation for queues and dat
 Get-HealthReport and Get-ServerHealth: columns shown by Microsoft's Exchange team [V], types [I].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

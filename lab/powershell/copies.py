@@ -7,15 +7,11 @@ Names and meaning of the states: the vendor's page "Monitor database availabilit
 written, copied and replayed: [R], chosen so that a copy needs some minutes to catch up after half an hour.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from .organization import Server
+lazy from .organization import Server
 
 HEALTHY = "Healthy"
 CRAWLING = "Crawling"

@@ -9,8 +9,6 @@ because no output of it is public; clients find a database by the status of its 
 the checks [V].
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import timedelta

@@ -7,19 +7,15 @@ Choice of the copy: the vendor's pages "Active Manager" and "Switchovers and fai
 public reports [V where they are whole]. Duration of a move: some seconds to half a minute [R].
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Collection, Generator, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 from .copies import ACTIVATED, REPLICATION, STORE, WRITTEN, Copy, Database, index, is_indexed, status
 from .error_records import Problem
-
-if TYPE_CHECKING:
-    from .organization import Organization, Server
+lazy from .organization import Organization, Server
 
 #: Queue lengths from which on Active Manager prefers other copies [V].
 MOST_TO_COPY = 10
@@ -355,7 +351,7 @@ class Dag:
             raise self.failure(database, f"{text} Error: {reason}")
         return copy
 
-    def _carry(self, database: Database, copy: Copy, cause: str) -> Generator[float, None, None]:
+    def _carry(self, database: Database, copy: Copy, cause: str) -> Generator[float]:
         """Dismount a database, replay the remaining logs, and mount it. Its users have no access meanwhile."""
         before = database.server
         database.moving = "Dismounting"

@@ -7,8 +7,6 @@ Properties of a copy's status: captured output of a monitoring plugin and of pub
 spans and dates [I]. Properties of databases and servers: names in the documentation and in public scripts [V].
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import timedelta

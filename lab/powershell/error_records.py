@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Errors of cmdlets."""
 
-from __future__ import annotations
-
 
 class Problem(Exception):
     """An error record: the exception's type without its namespace, its text, and the category's number.

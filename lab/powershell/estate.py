@@ -3,13 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The Exchange organisations of an estate. Cmdlets show the same state as the lab's Windows hosts."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable, Iterable, Mapping
 from datetime import UTC, datetime, timedelta
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..exchange.modern_exchange import cumulative, products
 from ..protocols.ntlm import Accounts
@@ -32,10 +30,8 @@ from .organization import ACTIVE, INACTIVE, NOT_WIDE, WIDE, Organization, Server
 from .server import DOWN, NO_BACK_END, REMOVED, UP, Endpoint
 from .transport import Transport
 from .web import WEB, WebClients
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import Call, World
+lazy from ..windows.host import Host
+lazy from ..world import Call, World
 
 #: Roles of hosts that are servers of an organisation. Other hosts have none of these.
 _ROLES = {"mailbox": "Mailbox", "edge": "Edge", "client_access": "ClientAccess"}

@@ -9,18 +9,13 @@ issues of clients]. Name and form of the cookie: [V] recorded for Exchange's oth
 lower case.
 """
 
-from __future__ import annotations
-
 import uuid
-from typing import TYPE_CHECKING
 
 from ..protocols.http import Response
 from ..protocols.late_answers import GatewayTimeout
 from ..protocols.soap import TRANSFER, Message
 from ..protocols.weather import BOUND
-
-if TYPE_CHECKING:
-    from .server import Endpoint
+lazy from .server import Endpoint
 
 _COOKIE = "X-BackEndCookie"
 

@@ -7,14 +7,11 @@ Managed Availability takes components offline, and some stay so after an update 
 Server Component States"].
 """
 
-from __future__ import annotations
+from typing import Any
 
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
-    from .organization import Server
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .organization import Server
 
 
 def follow_update(world: World, host: Host, server: Server) -> None:

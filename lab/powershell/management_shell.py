@@ -7,14 +7,12 @@ The script itself is not interpreted. Its protocol is played here: ``N.ask`` is 
 appears as ``N.xml``. A real PowerShell runs the same script in ``tests/lab/powershell/test_powershell.py``.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator
 from contextlib import suppress
 from datetime import datetime
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from psrpcore.types import serialize_clixml
 
@@ -27,9 +25,7 @@ from .cmdlets import bind, unknown
 from .error_records import Problem
 from .objects import Thing, write
 from .organization import Organization, Server
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 #: The command that the client gives PowerShell.
 _COMMAND = re.compile(

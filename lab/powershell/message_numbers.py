@@ -8,8 +8,6 @@ process of IIS's application pool [V: Microsoft's page on WinRM hosted by IIS]. 
 begin anywhere, and skip those that other clients received.
 """
 
-from __future__ import annotations
-
 import random
 
 from psrpcore import ServerRunspacePool

@@ -7,8 +7,6 @@ Parameters, and that it needs both services: the cmdlet's documentation [V]. Tex
 support pages [V]; their types, and that a mounted database is no error: [R].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from .common import CHANGES, CONTROLLER, Cmdlet, Parameters, missing, server_of

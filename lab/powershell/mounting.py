@@ -7,16 +7,12 @@ A database that could not be mounted stays dismounted until the store starts aga
 Databases of an availability group are mounted by its Active Manager (`active_manager.py`).
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .copies import STORE, Database
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
-    from .organization import Organization, Server
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .organization import Organization, Server
 
 
 class Mounting:

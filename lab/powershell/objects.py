@@ -8,8 +8,6 @@ whole object next to them [V: objects exported from Exchange 2019]. At the plain
 sent as text [V for sizes, I for the rest].
 """
 
-from __future__ import annotations
-
 import types
 from collections.abc import Mapping
 from dataclasses import dataclass, field

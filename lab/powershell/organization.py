@@ -7,21 +7,16 @@ Rules of component states: documentation of Set-ServerComponentState; names of t
 inactive on a healthy server: objects exported from Exchange 2019 [V].
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from typing import TYPE_CHECKING
 
 from .certificates import Certificate
 from .copies import Database
-
-if TYPE_CHECKING:
-    from .dags import Dag
-    from .server import Endpoint
-    from .web import WebClients
+lazy from .dags import Dag
+lazy from .server import Endpoint
+lazy from .web import WebClients
 
 ACTIVE = "Active"
 INACTIVE = "Inactive"

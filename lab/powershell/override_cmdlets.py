@@ -7,8 +7,6 @@
 Names of the properties: [V, Microsoft's documentation of Get-SettingOverride, and its scripts that read them].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from .common import CONTROLLER, MANAGEMENT, Cmdlet, Parameters

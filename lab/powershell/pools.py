@@ -6,8 +6,6 @@
 Order and shape of the messages: responses recorded from Windows Server 2016 [V].
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import deque
 from collections.abc import Iterator

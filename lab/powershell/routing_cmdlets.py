@@ -6,8 +6,6 @@
 Names of the properties: [V, Microsoft's documentation of ADSite and of Set-SendConnector], their types [I].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from .common import CONFIGURATION, CONTROLLER, DATA, ENTRY, Cmdlet, Parameters, entry_of

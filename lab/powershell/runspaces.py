@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A pool's responses about its runspaces ([MS-PSRP] 2.2.2.6 to 2.2.2.11), which psrpcore only records."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from psrpcore.types import ApplicationPrivateData, PSInvocationState, RunspaceAvailability, RunspacePoolState

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The endpoint on one server: IIS with its logon methods, and its responses while Exchange is unavailable."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 import threading
@@ -134,7 +132,7 @@ class Endpoint(Service):
         connection.settimeout(HANDSHAKE)
         try:
             secured = context().wrap_socket(connection, server_side=True)
-        except (ssl.SSLError, TimeoutError):
+        except ssl.SSLError, TimeoutError:
             return
         with secured:
             secured.settimeout(None)

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The endpoint's shells: WS-Management operations, as Exchange behind IIS responds to them ([MS-WSMV], [MS-PSRP])."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 import threading

@@ -6,16 +6,10 @@
 The lab interprets no PowerShell. It answers with its own cmdlets, for the server that the stand-ins describe.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from .calls import Calls
 from .management_shell import ManagementShell
 from .organization import Organization, Server
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 
 class StandInShell(ManagementShell):

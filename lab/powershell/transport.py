@@ -10,15 +10,11 @@ delivery type that public modules and monitoring filter by in its short form [V]
 one. Amount of mail, seconds until it has left, and seconds without a report: [R].
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .organization import ACTIVE, POISON, Queue, Server
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 SERVICE = "MSExchangeTransport"
 COMPONENT = "HubTransport"

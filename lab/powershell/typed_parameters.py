@@ -7,8 +7,6 @@
 send both together [V: seen in 7.6].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

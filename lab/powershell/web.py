@@ -13,18 +13,14 @@ logs event 1003 [V, the vendor's support pages; its text: R but for the assertio
 page shows that too; here it does not [U].
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..protocols.connections import Reset
 from ..protocols.http import Request, Response
 from .organization import ACTIVE
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
-    from .organization import Organization, Server
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .organization import Organization, Server
 
 #: Service without which IIS does not respond.
 WEB = "W3SVC"

@@ -8,8 +8,6 @@ later Windows: a title, the hash with blanks between its bytes, a closing line. 
 KB 938397 [V, Microsoft's PKI team], which the lab's hosts have unless the estate says that it is missing.
 """
 
-from __future__ import annotations
-
 import hashlib
 
 from ..errors import Win32Error

@@ -8,8 +8,6 @@ users). Whether it is an error if the wait times out is unknown ([U]): the comma
 accepted and still working) without an error text. That error texts go to standard output is [U].
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..errors import Win32Error

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command ``cluster group``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from ..errors import Win32Error

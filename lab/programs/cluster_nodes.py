@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command ``cluster node``."""
 
-from __future__ import annotations
-
 from ..errors import Win32Error
 from ..shell.call import Call
 from ..windows.cluster import Cluster, Node

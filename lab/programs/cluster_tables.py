@@ -7,8 +7,6 @@
 to the right; a row can end with a blank. Titles and headings are in the table of texts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from ..shell.call import Call

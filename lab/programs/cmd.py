@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The program ``cmd``, which starts another interpreter."""
 
-from __future__ import annotations
-
 from ..shell.call import Call, program
 from ..shell.command_processor import begin
 from ..shell.exits import ExitShell

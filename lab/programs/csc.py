@@ -6,8 +6,6 @@
 Nothing is compiled. The new file only remembers whether its source is that of a service.
 """
 
-from __future__ import annotations
-
 from ..shell.call import Call, program
 from ..windows.systems import TODAY
 

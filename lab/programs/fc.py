@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The program ``fc``, which compares two files [R, as batch files use it]."""
 
-from __future__ import annotations
-
 from ..errors import Win32Error
 from ..shell.call import Call, program
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The program ``hostname``."""
 
-from __future__ import annotations
-
 from ..shell.call import Call, program
 
 

@@ -10,8 +10,6 @@ has icacls with Service Pack 2, without ``/inheritance`` [R]. ``/setowner`` is a
 force [V, icacls' own help]: it requires the right to change the owner.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace

@@ -7,8 +7,6 @@ The model has their behaviour (``lab/exchange/installer.py``, ``lab/exchange/ser
 of their caller, under its account and logon.
 """
 
-from __future__ import annotations
-
 from ..errors import Win32Error
 from ..exchange.installations import is_program, run
 from ..exchange.servers import upgrade_virtual_server

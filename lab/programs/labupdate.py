@@ -7,8 +7,6 @@
 ``labupdate tool KEY`` stands in for a site's own tool, and ``labupdate needs KEY`` for its check.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 

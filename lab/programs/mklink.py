@@ -7,8 +7,6 @@ Arguments: [V] Microsoft's reference. Their output (with fsutil's own spelling) 
 link: [V, captured on Windows 10]; the bytes that follow are left out. fsutil's exit code if there is no link: [U].
 """
 
-from __future__ import annotations
-
 from ..errors import Win32Error
 from ..shell.call import Call, program
 from ..windows.systems import TODAY

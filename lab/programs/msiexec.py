@@ -6,8 +6,6 @@
 Switches, exit codes: [V, its documentation].
 """
 
-from __future__ import annotations
-
 from functools import partial
 from itertools import pairwise
 

@@ -6,8 +6,6 @@
 The exit code is 0, or 2 for any error ([R]; templates 3521 to 3530 [V], Q186546).
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Sequence
 

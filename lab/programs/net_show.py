@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""The read-only commands ``net time \\server`` and ``net localgroup``. Layouts as known from everyday use [R]."""
 
-from __future__ import annotations
-
 from ..shell.call import Call
 from ..windows.local_groups import local_groups
 

@@ -8,8 +8,6 @@ Therefore the documents give the line twice [V, BORK excc14_29, Q246287]. The ti
 that is still stopping: [R].
 """
 
-from __future__ import annotations
-
 import functools
 
 from ..errors import Win32Error

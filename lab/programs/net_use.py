@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command ``net use``: connections of the logon session to shares."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..errors import Win32Error

@@ -8,8 +8,6 @@ Commands and states [V]: KB 242242, the Server 2003 command reference. No docume
 if the host has no Network Load Balancing or the command is unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import UTC, datetime
 

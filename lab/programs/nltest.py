@@ -7,8 +7,6 @@ It belongs to the tools for Active Directory, which Exchange requires [V, Micros
 fields of DOMAIN_CONTROLLER_INFO [V]; their titles, and that they are in English everywhere, are [R].
 """
 
-from __future__ import annotations
-
 from ..shell.call import Call, program
 from ..windows.systems import TODAY
 

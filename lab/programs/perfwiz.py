@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""The program ``perfwiz``: the Performance Optimizer of Exchange 5.5 (see ``lab/exchange/optimizer.py``)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..exchange.optimizer import run

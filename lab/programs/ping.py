@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The program ``ping``, which batch files usually use to wait."""
 
-from __future__ import annotations
-
 from ..shell.call import Call, program
 
 MADE_UP = "192.0.2.1"  # shown for a host of the estate without an address

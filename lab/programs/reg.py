@@ -8,8 +8,6 @@ The default value is ``(Default)`` on 2003 [V]. Whether 2003 prints the version 
 it, so that a reader has to skip it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -89,7 +87,7 @@ def reg(call: Call) -> int:
     try:
         options = _options(call.argv)
         split_key(options.key)
-    except (UsageError, Win32Error):
+    except UsageError, Win32Error:
         call.complain(call.text("reg.usage"))
         return 1
 

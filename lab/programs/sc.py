@@ -7,8 +7,6 @@ Layout: first lines captured, rest recalled. A state's number precedes its name;
 labels are translated [V]. Errors end with the Win32 code as exit code [V].
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..errors import Win32Error

@@ -7,8 +7,6 @@ The column order of ``/query /v /fo csv`` is captured [V] (28 columns with "Logo
 ``/create`` came later: 2003 asks whether to replace a task, and takes a missing answer as no.
 """
 
-from __future__ import annotations
-
 import itertools
 import re
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command ``schtasks /query``."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from ..shell.call import Call

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The program ``shutdown`` of Server 2003."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The programs ``tasklist`` and ``taskkill`` of Server 2003."""
 
-from __future__ import annotations
-
 import csv
 import io
 import re

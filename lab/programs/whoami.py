@@ -7,8 +7,6 @@ Arguments: [V] Microsoft's reference. Only those whose output is not translated 
 example there].
 """
 
-from __future__ import annotations
-
 from ..shell.call import Call, program
 from ..windows import identities
 from ..windows.environment import SYSTEM, is_system

@@ -6,8 +6,6 @@
 It waits for ever if its input has no end ([V]), so ``<nul`` is necessary. Lines end with CR CR LF ([R]).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 

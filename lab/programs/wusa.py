@@ -6,8 +6,6 @@
 Without /quiet it opens a window that asks for confirmation [V].
 """
 
-from __future__ import annotations
-
 from ..exchange.dialogs import dialog
 from ..exchange.windows_updates import NOT_APPLICABLE, install
 from ..shell.call import Call, program

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The program ``xcopy``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..errors import ProcessEnded, Win32Error

@@ -9,22 +9,18 @@ member. A member that is out gets no new connections (`draining` until the last 
 true}` also closes the remaining ones. Every call is recorded in the journal, under the host name `balancer`.
 """
 
-from __future__ import annotations
-
 import json
 import socket
 from collections.abc import Callable
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import unquote
 
 from ..tables import table
 from ..windows.balancing import HARDWARE, IN_ROTATION, Member
 from .connections import Reset
 from .http import BadRequest, Reader, Request, Response
-
-if TYPE_CHECKING:
-    from ..world import World
+lazy from ..world import World
 
 
 class BalancerServer:
@@ -47,7 +43,7 @@ class BalancerServer:
                 if request is None:
                     return
                 connection.sendall(self._call(request).pack(self._date()))
-        except (Reset, OSError):
+        except Reset, OSError:
             raise
         except Exception:
             # An error of the lab itself, which must be reported.

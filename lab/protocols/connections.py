@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sockets of the lab: its own loopback network, a thread that accepts connections, and one for each connection."""
 
-from __future__ import annotations
-
 import contextlib
 import random
 import selectors

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Just enough HTTP/1.1 for WS-Management: requests with a body, persistent connections."""
 
-from __future__ import annotations
-
 import socket
 from dataclasses import dataclass, field
 from datetime import datetime

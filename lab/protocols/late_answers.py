@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Timeouts, of the service or of a gateway, that a client gets although its request was carried out."""
 
-from __future__ import annotations
-
 from ..faults import GATEWAY, TIMEOUT
 from .http import Response
 from .soap import timed_out

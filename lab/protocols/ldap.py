@@ -6,14 +6,11 @@
 A simple bind is accepted inside TLS only, and a logon by NTLM or Kerberos outside of it only.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import secrets
 import socket
 import ssl
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 import sansldap
 from sansldap import LDAPResultCode as Code
@@ -25,11 +22,9 @@ from .ldap_ranges import MOST, in_ranges
 from .ldap_sealing import MECHANISM, REFUSALS, SaslLogon, SealedConnection
 from .smb_status import NtError
 from .weather import AWAY, ENGAGED, PAGES, RANGES, REFERRED, Weather
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
-    from .ntlm import Accounts
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .ntlm import Accounts
 
 START_TLS = "1.3.6.1.4.1.1466.20037"
 #: Notice that a server sends before it closes a connection by itself [V, RFC 4511, 4.4.1, and KB 315071].
@@ -97,7 +92,7 @@ class LdapServer:
         connection.settimeout(HANDSHAKE)
         try:
             secured = self.context().wrap_socket(connection, server_side=True)
-        except (ssl.SSLError, TimeoutError):
+        except ssl.SSLError, TimeoutError:
             return None
         secured.settimeout(None)
         return secured
@@ -146,7 +141,7 @@ class _Connection:
                     if self.server.weather.blows(AWAY):
                         self.connection.sendall(self.session.notice())
                         return
-        except (Reset, OSError):
+        except Reset, OSError:
             raise
         except Exception:
             # a mistake of the lab's own: it must not stay unseen

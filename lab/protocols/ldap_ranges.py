@@ -7,8 +7,6 @@ A client requests the rest by `member;range=1500-*`. A `*` in the response means
 MS-ADTS 3.1.1.3.1.3.3].
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Logon by SASL GSS-SPNEGO, whose keys protect all later messages of an LDAP connection ([MS-ADTS] 5.1.1.1.2)."""
 
-from __future__ import annotations
-
 import socket
 
 from .connections import Reset

@@ -6,17 +6,11 @@
 NTLM is the lab's own, and Kerberos that of the system: a mistake in the library by which a client logs on shows here.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from .ntlm import SpnegoError
 from .ntlmssp import Acceptor
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from .ntlm import Accounts
+lazy from ..windows.host import Host
+lazy from .ntlm import Accounts
 
 #: The number of Kerberos (RFC 4121), in every first token of a logon by it.
 _KERBEROS = bytes.fromhex("06092a864886f712010202")

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files in memory, for secrets that a library reads from a path. They disappear with the process."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Authentication: NTLM by pyspnego's acceptor, plain passwords, and WS-Management's message encryption."""
 
-from __future__ import annotations
-
 import os
 import re
 import struct

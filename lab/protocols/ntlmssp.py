@@ -7,24 +7,20 @@ WinRM uses the acceptor of a library (`ntlm.py`). That one recalculates what a c
 refuses Samba's clients. Windows checks what the client has sent, and so does this acceptor.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import secrets
 import struct
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from Cryptodome.Cipher import ARC4, DES
 from Cryptodome.Hash import MD4
 
 from . import spnego_tokens
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from .ntlm import Accounts
+lazy from ..windows.host import Host
+lazy from .ntlm import Accounts
 
 _SIGNATURE = b"NTLMSSP\0"
 UNICODE = 0x1

@@ -7,8 +7,6 @@ The client is known from the logon of the pipe's connection. It can also request
 sealed calls: `Security`.
 """
 
-from __future__ import annotations
-
 import struct
 import uuid
 from collections.abc import Iterator
@@ -175,7 +173,7 @@ class Endpoint:
         except RpcFault as fault:
             yield self._fault(call, context, fault.status)
             return
-        except (BadStub, struct.error):
+        except BadStub, struct.error:
             yield self._fault(call, context, BAD_STUB_DATA)
             return
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Remote access to event logs ([MS-EVEN]), pipe eventlog: opening, counting and reading."""
 
-from __future__ import annotations
-
 import struct
 
 from ..windows.eventlog import Event

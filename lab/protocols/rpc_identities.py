@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Security identifiers in remote procedure calls."""
 
-from __future__ import annotations
-
 from ..windows.identities import Sid, pack_sid
 from .rpc_ndr import NdrReader, NdrWriter
 

@@ -3,23 +3,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Interfaces of remote procedure calls, their operations, and the context of a call."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, TypeVar
 
 from ..errors import Win32Error
 from .rpc_ndr import NdrReader, NdrWriter
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
-    from .smb_server import SmbServer
-
-T = TypeVar("T")
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .smb_server import SmbServer
 
 ACCESS_DENIED = 5
 INVALID_HANDLE = 6
@@ -90,7 +83,7 @@ class RpcCall:
         self.handles[number] = handle
         return number
 
-    def handle(self, kind: type[T]) -> T:
+    def handle[T](self, kind: type[T]) -> T:
         """Read a context handle, and return its object. Raises RpcFault if the handle is unknown or closed."""
         found = self.handles.get(self.read.raw(20))
         if not isinstance(found, kind):

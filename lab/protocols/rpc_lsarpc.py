@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Names, identifiers and account rights ([MS-LSAD], [MS-LSAT]), pipe lsarpc, as far as clients need them."""
 
-from __future__ import annotations
-
 import uuid
 
 from ..windows import identities

@@ -7,8 +7,6 @@ It covers only what the lab's interfaces need, in little endian: numbers, texts,
 registry and of the security authority (RPC_UNICODE_STRING), whose characters follow the structure that contains them.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable
 

@@ -8,16 +8,11 @@ identified by numbers [V, winperf.h as documented: PERF_DATA_BLOCK, PERF_OBJECT_
 PERF_INSTANCE_DEFINITION].
 """
 
-from __future__ import annotations
-
 import struct
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from .smb_info_levels import filetime
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 INVALID_PARAMETER = 87
 SYSTEM = 2

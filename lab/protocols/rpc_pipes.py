@@ -3,10 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Named pipes of a host, and the interfaces behind each."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from . import rpc_svcctl_changes
 from .rpc_eventlog import EVENTLOG
 from .rpc_interface import Interface
@@ -16,9 +12,7 @@ from .rpc_shutdown import INITSHUTDOWN
 from .rpc_srvsvc import SRVSVC, WKSSVC
 from .rpc_svcctl import SVCCTL
 from .rpc_winreg import WINREG
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 #: Module that adds operations to the interface of the service control manager.
 PARTS = (rpc_svcctl_changes,)

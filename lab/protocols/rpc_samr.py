@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Local groups and their members ([MS-SAMR]), pipe samr, as far as clients need them to find administrators."""
 
-from __future__ import annotations
-
 from ..windows import identities
 from ..windows.identities import BUILTIN, Sid
 from ..windows.local_groups import local_groups

@@ -3,17 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Authentication of calls themselves ([MS-RPCE] 2.2.2.11): NTLM, bare or in SPNEGO, up to sealed calls."""
 
-from __future__ import annotations
-
 import struct
-from typing import TYPE_CHECKING
 
 from .ntlmssp import Acceptor
 from .rpc_interface import RpcFault
 from .smb_status import NtError
-
-if TYPE_CHECKING:
-    from .smb_server import SmbServer
+lazy from .smb_server import SmbServer
 
 SPNEGO = 9
 NTLM = 10

@@ -6,8 +6,6 @@
 The registry's interface has the same operations. NT 4.0 has only those.
 """
 
-from __future__ import annotations
-
 from ..errors import Win32Error
 from .rpc_interface import RpcCall, interface
 from .rpc_ndr import NdrReader

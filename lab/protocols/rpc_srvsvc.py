@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Remote access to the Server and Workstation services ([MS-SRVS], [MS-WKST]), pipes srvsvc and wkssvc."""
 
-from __future__ import annotations
-
 from ..tables import table
 from .rpc_interface import RpcCall, interface
 from .rpc_ndr import NdrWriter

@@ -7,8 +7,6 @@ The forms for UTF-16 and for bytes of the host's ANSI code page share their code
 Windows 2000. `rpc_svcctl_changes` has the operations that create and change services.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable
 

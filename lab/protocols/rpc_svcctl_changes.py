@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Remote access to the service control manager ([MS-SCMR]): reading, creating, changing and deleting services."""
 
-from __future__ import annotations
-
 import struct
 
 from Cryptodome.Cipher import DES

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Remote access to the registry ([MS-RRP]), pipe winreg, including the performance data of HKEY_PERFORMANCE_DATA."""
 
-from __future__ import annotations
-
 import struct
 
 from ..errors import Win32Error

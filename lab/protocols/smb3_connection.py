@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One connection by SMB 3.1.1 ([MS-SMB2]), as modern Windows serves it: logon, shares, and files to read and write."""
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 import socket
@@ -12,7 +10,6 @@ import struct
 from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from . import spnego_tokens
@@ -26,9 +23,7 @@ from .smb_logon import LogonSession
 from .smb_packet import Malformed
 from .smb_status import NtError, Status, of_win32
 from .smb_trees import ALL_ACCESS, READ_ACCESS, Tree, open_share
-
-if TYPE_CHECKING:
-    from .smb_server import SmbServer
+lazy from .smb_server import SmbServer
 
 _MAGIC = b"\xfeSMB"
 #: Magic, size, charge, status, command, credits, flags, next message, number, process, share, session, signature.

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Signatures and encryption of SMB 3.1.1 ([MS-SMB2] 3.1.4), with keys from a logon and the messages before it."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import secrets

@@ -6,15 +6,11 @@
 The modules that handle them fill the tables.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from .smb_connection import Connection
-    from .smb_packet import Answer, Block, Message
+lazy from .smb_connection import Connection
+lazy from .smb_packet import Answer, Block, Message
 
 Command = Callable[["Connection", "Message", "Block"], "Answer"]
 

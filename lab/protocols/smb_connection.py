@@ -3,12 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One SMB connection: its messages, logons and open files."""
 
-from __future__ import annotations
-
 import secrets
 import socket
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from . import (
@@ -46,15 +43,13 @@ from .smb_packet import (
 )
 from .smb_status import NtError, Status, of_win32
 from .weather import ENDED, OVERDUE
-
-if TYPE_CHECKING:
-    from .ntlmssp import Acceptor
-    from .smb_files import Opened
-    from .smb_logon import LogonSession
-    from .smb_search import Search
-    from .smb_server import SmbServer
-    from .smb_transactions import Pending
-    from .smb_trees import Tree
+lazy from .ntlmssp import Acceptor
+lazy from .smb_files import Opened
+lazy from .smb_logon import LogonSession
+lazy from .smb_search import Search
+lazy from .smb_server import SmbServer
+lazy from .smb_transactions import Pending
+lazy from .smb_trees import Tree
 
 #: The modules that fill the table of commands.
 PARTS = (

@@ -3,10 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Commands for names: directories, deleting, renaming, attributes, free space."""
 
-from __future__ import annotations
-
 import struct
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..shell.filesystem import matches
@@ -15,9 +12,7 @@ from .smb_commands import command
 from .smb_info_levels import attributes, plain_mask
 from .smb_packet import Answer, Block, Message
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from .smb_connection import Connection
+lazy from .smb_connection import Connection
 
 BLOCK = 512
 BLOCKS_PER_UNIT = 8

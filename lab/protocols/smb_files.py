@@ -3,21 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Open files and directories: opening or creating, reading, writing, and the work at their close."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Protocol, cast
+from typing import Protocol, cast
 
 from ..errors import Win32Error
 from ..windows import content, rights
 from ..windows.files import FILE_NOT_FOUND, PATH_NOT_FOUND, Entry, Files
 from ..windows.scratch import is_of_runs
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from .smb_connection import Connection
-    from .smb_trees import Tree
+lazy from .smb_connection import Connection
+lazy from .smb_trees import Tree
 
 SUPERSEDE = 0
 OPEN = 1

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Information levels of files and volumes ([MS-CIFS] 2.2.8, [MS-FSCC] 2.4 and 2.5 for those of NT)."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -3,11 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Queries and changes of files by information level, and queries of volumes (subcommands of TRANSACTION2)."""
 
-from __future__ import annotations
-
 import struct
 import zlib
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..windows.files import DIR_NOT_EMPTY, FILE_EXISTS, FILE_NOT_FOUND
@@ -16,10 +13,8 @@ from .smb_files import OpenFile, delete
 from .smb_info_levels import Described, describe, describe_volume, epoch
 from .smb_packet import Fields
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from .smb_connection import Connection
-    from .smb_trees import Tree
+lazy from .smb_connection import Connection
+lazy from .smb_trees import Tree
 
 BASIC = (0x0101, 1004)
 DISPOSITION = (0x0102, 1013)

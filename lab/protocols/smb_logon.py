@@ -7,21 +7,16 @@ NT 4.0 has no extended security. There, a client responds to a challenge of eigh
 systems accept SPNEGO with NTLM. A null session is refused everywhere.
 """
 
-from __future__ import annotations
-
 import hashlib
 import struct
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from .connections import Reset
 from .ntlmssp import Acceptor, Proof, account_of, check_answer, check_barred, check_time, is_clock_too_wrong
 from .smb_commands import command
 from .smb_packet import FLAGS2_EXTENDED_SECURITY, FLAGS2_SIGNATURE, Answer, Block, Message, pack_text
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from .smb_connection import Connection
+lazy from .smb_connection import Connection
 
 DIALECT = b"NT LM 0.12"
 USER_SECURITY = 0x01

@@ -3,10 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Commands that open, read, write and close files and named pipes ([MS-CIFS] 2.2.4)."""
 
-from __future__ import annotations
-
 import struct
-from typing import TYPE_CHECKING
 
 from .smb_commands import command
 from .smb_files import (
@@ -28,9 +25,7 @@ from .smb_info_levels import attributes
 from .smb_packet import Answer, Block, Message
 from .smb_pipes import OpenPipe, open_pipe
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from .smb_connection import Connection
+lazy from .smb_connection import Connection
 
 #: Most bytes in the response to one large read, which has to fit into a frame with a length of 17 bits.
 MAX_READ = 0x1FF00

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """SMB 1 messages ([MS-CIFS] 2.2.3): frames on TCP, the header, blocks of words and bytes, texts, the signature."""
 
-from __future__ import annotations
-
 import hashlib
 import socket
 import struct

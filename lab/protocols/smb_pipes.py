@@ -3,22 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Named pipes of IPC$. Each open pipe is an endpoint of remote procedure calls ([MS-CIFS] 2.2.5)."""
 
-from __future__ import annotations
-
 import struct
 from collections import deque
-from typing import TYPE_CHECKING
 
 from .rpc_endpoint import Caller, Endpoint
 from .rpc_pipes import interfaces_of
 from .smb_commands import Outcome, Transaction, pipe_transaction
 from .smb_status import NtError, Status
 from .weather import OCCUPIED, UNPIPED
-
-if TYPE_CHECKING:
-    from .smb_connection import Connection
-    from .smb_logon import LogonSession
-    from .smb_trees import Tree
+lazy from .smb_connection import Connection
+lazy from .smb_logon import LogonSession
+lazy from .smb_trees import Tree
 
 #: State of a pipe: message mode, the client's end, and many instances.
 PIPE_STATE = 0x05FF

@@ -3,11 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Directory listings: FIND_FIRST2, FIND_NEXT2, FIND_CLOSE2."""
 
-from __future__ import annotations
-
 import struct
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..shell.filesystem import matches
@@ -17,9 +14,7 @@ from .smb_info_levels import DIRECTORY, listed, listed_name, listed_old, plain_m
 from .smb_info_requests import fields_of, unpack
 from .smb_packet import Answer, Block, Message
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from .smb_connection import Connection
+lazy from .smb_connection import Connection
 
 CLOSE_AFTER = 0x1
 CLOSE_AT_END = 0x2

@@ -10,11 +10,8 @@ change does not affect existing files in a folder, because the programs that cha
 belong to everyone, and a change is accepted without effect [I, from ReactOS].
 """
 
-from __future__ import annotations
-
 import struct
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from ..windows import identities, rights
 from ..windows.files import Files
@@ -24,9 +21,7 @@ from .smb_files import OpenFile, keep, open_file
 from .smb_info_levels import attributes
 from .smb_info_requests import fields_of
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from .smb_connection import Connection
+lazy from .smb_connection import Connection
 
 #: Parts of a descriptor ([MS-DTYP] 2.4.7): owner, group, access list.
 OWNER = 0x1

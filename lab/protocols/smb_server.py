@@ -3,12 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The SMB server of one machine, and the state that its connections share."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..windows.scratch import is_scratch
@@ -17,11 +14,9 @@ from .connections import Reset
 from .smb3_connection import Smb3Connection
 from .smb_connection import Connection
 from .weather import Weather
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
-    from .ntlm import Accounts
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .ntlm import Accounts
 
 #: Simulated seconds that a connection attempt to a stopped host takes at speed 0.
 DOWN_COSTS = 10.0

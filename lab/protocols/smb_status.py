@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """NT status codes ([MS-ERREF] 2.3), and the codes that stand for Win32 errors."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 
 

@@ -3,18 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Transactions: requests and responses that can be longer than one message ([MS-CIFS] 2.2.4.33 to 47)."""
 
-from __future__ import annotations
-
 import struct
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from .smb_commands import NT_TRANSACTIONS, PIPE_TRANSACTIONS, TRANSACTIONS2, Outcome, Transaction, command
 from .smb_packet import HEADER, Answer, Block, Message
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from .smb_connection import Connection
+lazy from .smb_connection import Connection
 
 #: Length of the words in a response's block, and offset of its parameters.
 _WORDS = 20

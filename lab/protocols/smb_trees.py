@@ -3,24 +3,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Shares of a machine and connections to them: IPC$, ADMIN$, those of drives, and those of the estate."""
 
-from __future__ import annotations
-
 import ipaddress
 import struct
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..windows.files import ACCESS_DENIED, INVALID_NAME, Files
 from .smb_commands import command
 from .smb_packet import Answer, Block, Message, pack_text
 from .smb_status import NtError, Status
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
-    from .smb_connection import Connection
-    from .smb_logon import LogonSession
+lazy from ..windows.host import Host
+lazy from ..world import World
+lazy from .smb_connection import Connection
+lazy from .smb_logon import LogonSession
 
 EXTENDED_RESPONSE = 0x0008
 SEARCH_BITS = 0x0001

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """WS-Management messages: reading requests, and writing responses and faults as Windows does ([MS-WSMV])."""
 
-from __future__ import annotations
-
 import re
 import uuid
 import xml.etree.ElementTree as ET

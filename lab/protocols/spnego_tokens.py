@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """SPNEGO tokens (RFC 4178) around NTLM tokens, with as much of their encoding as that takes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 #: iso.org.dod.internet.security.mechanism.snego, and Microsoft's number of NTLM

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lab's own certification authority, which issues certificates for servers and for client logons."""
 
-from __future__ import annotations
-
 import datetime
 import ipaddress
 import ssl

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """WinRM over HTTP: logon of a connection, message encryption, and refusals before any operation."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 import select
@@ -14,7 +12,6 @@ import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Callable
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 import spnego
 
@@ -28,10 +25,8 @@ from .ntlm import KERBEROS_PROTOCOL, PROTOCOL, Accounts, SpnegoError, decrypt, e
 from .tls import principal_of
 from .weather import CALM, CLOSED, IDLE, LOGON, Weather
 from .winrm_operations import Operations
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 MUTUAL = "http://schemas.dmtf.org/wbem/wsman/1/wsman/secprofile/https/mutual"
 SOAP_TYPE = "application/soap+xml;charset=UTF-8"
@@ -155,7 +150,7 @@ class WinrmServer(Service):
         connection.settimeout(HANDSHAKE)
         try:
             secured = context().wrap_socket(connection, server_side=True)
-        except (ssl.SSLError, TimeoutError):
+        except ssl.SSLError, TimeoutError:
             return
         with secured:
             secured.settimeout(None)
@@ -250,7 +245,7 @@ class HttpConnection:
         self._still_there()
         try:
             return self._answer(request)
-        except (BadRequest, Reset):
+        except BadRequest, Reset:
             raise
         except GatewayTimeout as late:
             return late.response()
@@ -330,7 +325,7 @@ class HttpConnection:
 
         try:
             token = base64.b64decode(authorization[len(scheme) :].strip(), validate=True)
-        except (binascii.Error, ValueError):
+        except binascii.Error, ValueError:
             return Response(400), []
 
         if scheme.lower() == "basic":

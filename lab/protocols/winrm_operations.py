@@ -3,11 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """WS-Management operations on shells: Create, Command, Send, Receive, Signal, Delete, Get, Enumerate ([MS-WSMV])."""
 
-from __future__ import annotations
-
 import base64
 import binascii
-from typing import TYPE_CHECKING
 from xml.sax.saxutils import escape, quoteattr
 
 from ..errors import NO_POWERSHELL
@@ -18,10 +15,8 @@ from .late_answers import raise_late_answer
 from .soap import ENUMERATION, SHELL, TRANSFER, Message
 from .winrm_shells import RemoteCommand, RemoteShell, ShellTable
 from .wmi import CIM_RESOURCES, RESOURCES, WmiOperations
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 STATE = f"{SHELL}/CommandState"
 #: Simulated seconds that a refused operation takes at speed 0.

@@ -7,14 +7,11 @@ A command is a background program of the clock. As on Windows, it continues whil
 ends with its shell, with its host, or when the client stops it.
 """
 
-from __future__ import annotations
-
 import codecs
 import time as realtime
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 
 from ..errors import ProcessEnded
 from ..faults import GATEWAY, TIMEOUT
@@ -28,11 +25,9 @@ from ..windows.systems import TODAY
 from ..world import make_context
 from . import soap
 from .connections import Reset
-
-if TYPE_CHECKING:
-    from ..windows.clock import Handle
-    from ..windows.host import Host, Process
-    from ..world import Context, World
+lazy from ..windows.clock import Handle
+lazy from ..windows.host import Host, Process
+lazy from ..world import Context, World
 
 #: WinRM 2.0 allows a user five shells [V, quoted in public issues], and closes one that is idle for three minutes [R].
 MAX_SHELLS = 5

@@ -8,14 +8,11 @@ Responses have the form of recordings of Windows Server 2008 R2 and 2012, which 
 [V] for the names, [R] for an embedded object. Numbers of faults: [R] unless marked otherwise.
 """
 
-from __future__ import annotations
-
 import re
 import uuid
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 from xml.sax.saxutils import escape
 
 from ..errors import Win32Error
@@ -38,10 +35,8 @@ from .wmi_shares import LOGON
 from .wmi_shares import METHODS as SHARE_METHODS
 from .wmi_tasks import METHODS as TASK_METHODS
 from .wmi_tasks import Method, NoInstance
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import World
+lazy from ..windows.host import Host
+lazy from ..world import World
 
 RESOURCES = "http://schemas.microsoft.com/wbem/wsman/1/wmi/"
 #: The same classes with the URIs of DMTF's binding (DSP0227), which name the namespace in a selector [V, MS-WSMV

@@ -7,19 +7,14 @@ Names, parameters, and that only WillOfflineLoseQuorum returns a value: [V] Micr
 WMI provider.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..windows import wmi
 from ..windows.cluster import GROUP_NOT_FOUND
 from ..windows.failover import asked_from
 from .wmi_tasks import Method
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 Words = dict[str, str]
 _NO_DRAIN = "0"

@@ -6,17 +6,11 @@
 Method, its parameter and its codes: [V] Microsoft's documentation of the class.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ..windows import identities
 from ..windows.environment import is_system
 from ..windows.wmi import COMMON
 from .wmi_tasks import RETURNS_0, Method, NoInstance
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 _VIRTUAL = "S-1-5-82-0"
 """Account of an application pool or of a service, which Windows makes up [V, Microsoft's list of identifiers]."""

@@ -11,9 +11,6 @@ descriptor is returned [I: GetFileSecurity does so, Microsoft's "Symbolic Link E
 WMI asks that one: U].
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
 from xml.sax.saxutils import escape
 
 from ..errors import Win32Error
@@ -21,10 +18,8 @@ from ..windows import identities, rights
 from ..windows.identities import Principal
 from ..windows.wmi import COMMON
 from .wmi_tasks import Method, NoInstance
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..windows.rights import Ace
+lazy from ..windows.host import Host
+lazy from ..windows.rights import Ace
 
 Words = dict[str, str]
 

@@ -8,16 +8,11 @@ requests it, and lets that program read the share [V, openstack/os-win]. That a 
 connection has the same logon: [R].
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
 from xml.sax.saxutils import escape
 
 from ..windows.context import make_context
 from .wmi_tasks import RETURNS_0, Method
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 SMB = "root/microsoft/windows/smb"
 CLASS = "MSFT_SmbMapping"

@@ -6,21 +6,16 @@
 Methods and parameters: [V] Microsoft's own description of the class.
 """
 
-from __future__ import annotations
-
 import re
 import xml.etree.ElementTree as ET
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..windows import tasks
 from ..windows.environment import is_system
 from ..windows.wmi import SCHEDULER
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 TASK = "http://schemas.microsoft.com/windows/2004/02/mit/task"
 INFO = "http://schemas.microsoft.com/wbem/wsman/1/wmi/Root/Microsoft/Windows/TaskScheduler/MSFT_TaskDynamicInfo"

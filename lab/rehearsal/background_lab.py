@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run a lab that only listens: in the foreground until it is stopped, or detached with a PID file."""
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import os
@@ -73,7 +71,7 @@ def running(folder: Path) -> int | None:
                 fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except OSError:
                 return int(file.read().strip() or 0) or None
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return None
 

@@ -7,8 +7,6 @@ The collection reads the lab's network before each connection. The callback `lab
 which also lead Ansible's own connections to the lab.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

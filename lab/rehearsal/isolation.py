@@ -7,8 +7,6 @@ The namespace applies to this process and all its children. It must be entered f
 a single thread can do so.
 """
 
-from __future__ import annotations
-
 import ctypes
 import fcntl
 import os
@@ -38,7 +36,7 @@ def close_network() -> bool:
         Path("/proc/self/uid_map").write_text(f"{user} {user} 1", encoding="ascii")
         Path("/proc/self/gid_map").write_text(f"{group} {group} 1", encoding="ascii")
         _raise_loopback()
-    except (AttributeError, OSError):
+    except AttributeError, OSError:
         return False
     return True
 

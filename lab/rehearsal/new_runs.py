@@ -6,8 +6,6 @@
 A run locks its servers before it changes them, and the lock file has the run's name. That works with any inventory.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

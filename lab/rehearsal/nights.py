@@ -9,8 +9,6 @@ which custom task files ran), and `nights`. Each of these has `name`, `mishap` i
 `problems`, `outages`, `violations` and `hooks` (what the custom task files could not do).
 """
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Iterator, Mapping, Sequence

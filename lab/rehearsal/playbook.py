@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run ansible-playbook as a child process: set its environment, interrupt it, or kill it."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re
@@ -178,7 +176,7 @@ class Playbook:
             os.killpg(process.pid, signal.SIGINT)
         try:
             process.wait(GRACE)
-        except (subprocess.TimeoutExpired, KeyboardInterrupt):
+        except subprocess.TimeoutExpired, KeyboardInterrupt:
             _kill_tree(process.pid)
             process.wait()
 
@@ -197,7 +195,7 @@ def _descendants(pid: int) -> list[int]:
             try:
                 # The name in parentheses may contain anything. The parent is the second field after it.
                 parent = int((entry / "stat").read_text().rpartition(")")[2].split()[1])
-            except (OSError, ValueError, IndexError):
+            except OSError, ValueError, IndexError:
                 continue
             children.setdefault(parent, []).append(int(entry.name))
     found: list[int] = []

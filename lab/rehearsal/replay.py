@@ -8,8 +8,6 @@ A request that the capture does not have is answered with an error that says so,
 run, a setting that somebody has made.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 import signal

@@ -7,8 +7,6 @@ They are those of a simulated host, which `replay_host` builds from the answers.
 so this module first checks whether the capture has an answer.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

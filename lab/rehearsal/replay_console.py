@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Replay cmd.exe: split a line into its commands, each of which has its own answer in the capture."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

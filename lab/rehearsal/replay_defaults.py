@@ -7,8 +7,6 @@ Such a request is still reported as one without an answer. But it is sent togeth
 answer, and their answers would be lost if it failed.
 """
 
-from __future__ import annotations
-
 import re
 
 from ..windows.scratch import is_of_runs

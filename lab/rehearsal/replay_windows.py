@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Replay the WinRM service of a server: command lines and WMI."""
 
-from __future__ import annotations
-
 import base64
 import socket
 import threading

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run the real playbooks against a lab, and let the referee judge the run."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import sys

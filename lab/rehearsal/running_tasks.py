@@ -11,8 +11,6 @@ The reports are in a file next to the inventory. So a report can be read as soon
 reply, and also exists for a playbook that an operator starts against a listening lab.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from contextlib import suppress

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Let a world come to rest: finish everything that is in progress, and start nothing new."""
 
-from __future__ import annotations
-
 from ..world import World
 
 #: Simulated seconds after which a world counts as at rest even if something is in progress, such as a hanging program.

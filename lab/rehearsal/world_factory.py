@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Build a complete world from an estate, with what all folders of the lab add to it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..estate.build import build_world

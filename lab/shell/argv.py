@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Splitting a command line into arguments, by the rules of the C run-time."""
 
-from __future__ import annotations
-
 
 def split_arguments(text: str) -> list[str]:
     """Split an argument text as CommandLineToArgvW does.

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The arithmetic of ``set /a``: 32-bit integers."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

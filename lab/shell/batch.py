@@ -3,10 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Batch files: their lines, labels and arguments, and ``call :label``."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+lazy from collections.abc import Sequence
 
 from .argv import split_words
 from .exits import ExitBatch
@@ -15,11 +13,7 @@ from .parser import DELIMITERS, Parser
 from .streams import Streams
 from .syntax import SyntaxProblem
 from .variables import Variables
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from .interpreter import Shell
+lazy from .interpreter import Shell
 
 
 class GotoLabel(Exception):

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Commands that change files: md, rd, del, ren, move, copy."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from ..errors import Win32Error

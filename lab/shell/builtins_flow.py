@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Built-in commands for the control flow and the current directory: cd, exit, goto, setlocal, shift, start."""
 
-from __future__ import annotations
-
 from .argv import split_words, unquote
 from .batch import GotoLabel
 from .call import Call

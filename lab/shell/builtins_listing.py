@@ -3,10 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The built-in command ``dir``."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ..errors import Win32Error
 from ..windows.systems import TODAY
 from .argv import split_words, unquote
@@ -14,9 +10,7 @@ from .builtins_text import volume_header
 from .call import Call
 from .commands import Answer, builtin
 from .filesystem import matches, split_last, stamp
-
-if TYPE_CHECKING:
-    from ..windows.files import Entry
+lazy from ..windows.files import Entry
 
 
 @builtin("dir")

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Built-in commands for text and variables: echo, set, type, ver, chcp and others."""
 
-from __future__ import annotations
-
 from ..tables import table
 from . import arithmetic
 from .argv import split_words, unquote

@@ -3,20 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The call of a program with its arguments and streams, and the table of programs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from ..wording import win32_text, wording
 from .streams import Streams
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
-    from ..world import Context, World
-    from .filesystem import Disk
-    from .interpreter import Shell
+lazy from ..windows.host import Host
+lazy from ..world import Context, World
+lazy from .filesystem import Disk
+lazy from .interpreter import Shell
 
 
 @dataclass

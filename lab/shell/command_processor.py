@@ -7,13 +7,8 @@ The output of AutoRun precedes that of every command, and delayed expansion remo
 pipe is started with /d and so without AutoRun; a command of ``for /f`` is not [V, public analyses of cmd].
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from .interpreter import Shell
-    from .streams import Streams
+lazy from .interpreter import Shell
+lazy from .streams import Streams
 
 KEY = r"HKLM\SOFTWARE\Microsoft\Command Processor"
 

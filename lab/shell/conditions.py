@@ -3,15 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The conditions of ``if``."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from .argv import unquote
 from .syntax import If
-
-if TYPE_CHECKING:
-    from .interpreter import Shell
+lazy from .interpreter import Shell
 
 
 def _number(text: str) -> int | None:

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exceptions with which a command ends its batch file or shell."""
 
-from __future__ import annotations
-
 
 class ExitShell(Exception):
     """An ``exit``, which ends the whole interpreter."""

@@ -3,21 +3,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The host's files as seen by one process, with its current directory, its credentials, and patterns."""
 
-from __future__ import annotations
-
 import fnmatch
 import re
 from collections.abc import Iterable
 from contextlib import AbstractContextManager
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..windows.scratch import is_of_runs
-
-if TYPE_CHECKING:
-    from ..windows.files import Entry
-    from ..world import Context
+lazy from ..windows.files import Entry
+lazy from ..world import Context
 
 
 class Disk:

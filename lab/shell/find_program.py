@@ -3,17 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The search for the program that a command's name refers to."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from .argv import unquote
 from .call import FINDERS, PROGRAMS, Program
-
-if TYPE_CHECKING:
-    from .interpreter import Shell
+lazy from .interpreter import Shell
 
 BATCH = (".cmd", ".bat")
 

@@ -8,12 +8,9 @@ of cmd do not change ERRORLEVEL (echo, rem, if, for), and ``rd`` sets it only if
 "what sets ERRORLEVEL".
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Callable
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..windows.scratch import is_scratch
@@ -31,9 +28,7 @@ from .streams import Capture, Discard, FileSink, Sink, Source, Streams
 from .syntax import Block, Chain, For, If, Node, Redirect, Simple, SyntaxProblem
 from .variables import Variables
 from .waiting import Timer
-
-if TYPE_CHECKING:
-    from ..world import Context
+lazy from ..world import Context
 
 MAX_LINE = 8191  # [V] command-line-string-limitation, XP and later
 NOT_RECOGNIZED = 9009

@@ -3,11 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The loop ``for`` in its plain, ``/d``, ``/l`` and ``/f`` forms."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from .argv import split_words, unquote
 from .command_processor import begin
@@ -15,9 +12,7 @@ from .exits import ExitShell
 from .percent import Modify, read_modifiers
 from .streams import Capture, Source, Streams
 from .syntax import Block, Chain, For, If, Node, Simple
-
-if TYPE_CHECKING:
-    from .interpreter import Shell
+lazy from .interpreter import Shell
 
 
 def substitute(text: str, values: Mapping[str, str], modify: Modify) -> str:

@@ -9,8 +9,6 @@ and ``%~dp0`` are the arguments. [V] both are described at length in public anal
 ``call /?``, ``for /?``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 

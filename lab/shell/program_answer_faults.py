@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Unexpected output and exit codes of programs, which the estate's faults ask for (``answer sc.exe``)."""
 
-from __future__ import annotations
-
 from .call import Call, Program
 from .streams import Discard
 

@@ -3,11 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The entry points for the remote shell and the task scheduler: run a line, a batch file or a command."""
 
-from __future__ import annotations
-
 import dataclasses
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..errors import ProcessEnded
 from . import builtins_files, builtins_flow, builtins_listing, builtins_text  # registers the commands
@@ -15,9 +12,7 @@ from .command_processor import begin
 from .exits import ExitBatch, ExitShell
 from .interpreter import Shell
 from .streams import Capture, Discard, Source, Streams
-
-if TYPE_CHECKING:
-    from ..world import Context
+lazy from ..world import Context
 
 OWN_COMMANDS = (builtins_files, builtins_flow, builtins_listing, builtins_text)
 

@@ -9,10 +9,7 @@ psexec-like tools: the start "times out after 30 seconds and terminates the proc
 Programs that it has started separately continue [R].
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from ..windows.clock import Flow
@@ -23,9 +20,7 @@ from .find_program import Missing, find
 from .interpreter import Shell
 from .percent import expand_prompt
 from .run import first_word
-
-if TYPE_CHECKING:
-    from ..windows.host import Host
+lazy from ..windows.host import Host
 
 FILE_NOT_FOUND = 2
 INVALID_PARAMETER = 87

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The syntax tree of a command line."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 

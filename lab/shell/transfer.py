@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The copying of files in simulated time."""
 
-from __future__ import annotations
-
 from ..errors import Win32Error
 from .call import Call
 from .filesystem import split_last

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Environment variables. Their names keep their case, but are compared without it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 

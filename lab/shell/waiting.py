@@ -3,15 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Waiting in simulated time for a process of a host, which ends with the host."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from ..errors import ProcessEnded
-
-if TYPE_CHECKING:
-    from ..world import Context
+lazy from ..world import Context
 
 # Seconds after which a program that waits for an input or a dialog continues, as if the input had ended. Any client has
 # given up by then.

@@ -6,17 +6,11 @@
 Only remote clients receive them. Windows itself goes on using the real values.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ..errors import Win32Error
 from .registry import ACCESS_DENIED, FILE_NOT_FOUND, ROOTS, Data, Values, split_key
-
-if TYPE_CHECKING:
-    from ..faults import Fault
-    from .host import Host
-    from .wmi import Instance
+lazy from ..faults import Fault
+lazy from .host import Host
+lazy from .wmi import Instance
 
 #: Empty value of each type; all other types have an empty text.
 _EMPTY: dict[str, Data] = {"REG_DWORD": 0, "REG_MULTI_SZ": [], "REG_BINARY": b"", "REG_NONE": b""}

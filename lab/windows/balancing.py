@@ -9,19 +9,15 @@ and is `stopped` when the existing ones have ended. While `suspended`, it ignore
 Network Load Balancing starts with Windows, which is long before the host's services.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..tables import table
 from .clock import Handle
 from .registry import Tree
-
-if TYPE_CHECKING:
-    from ..world import World
-    from .host import Host
+lazy from ..world import World
+lazy from .host import Host
 
 NLB = "nlb"
 HARDWARE = "hardware"

@@ -9,8 +9,6 @@ network request) lets time pass; a *background* program (a batch file of the tas
 when an event wakes it, while the thread that ran the event is blocked. So only one thread at a time changes the world.
 """
 
-from __future__ import annotations
-
 import heapq
 import threading
 import time as realtime

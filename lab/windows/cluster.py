@@ -7,23 +7,19 @@ An operation only starts its work, or raises a Win32Error; the caller watches th
 hosts' computer names. `groups.py` has the work on groups, `members.py` that of nodes which join and leave.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..errors import Win32Error
 from ..tables import table
 from .clock import Course, Flow
 from .cluster_group_work import RESOURCE_FAILED, GroupWork
 from .cluster_membership import Membership
-
-if TYPE_CHECKING:
-    from ..exchange.databases import Database
-    from ..exchange.servers import VirtualServer
-    from ..world import World
-    from .host import Host
+lazy from ..exchange.databases import Database
+lazy from ..exchange.servers import VirtualServer
+lazy from ..world import World
+lazy from .host import Host
 
 RESOURCE_NOT_FOUND = 5007
 GROUP_NOT_FOUND = 5013

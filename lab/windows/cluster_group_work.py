@@ -8,17 +8,12 @@ failure (a node or a resource failed, or a move failed and the group returns), s
 joins).
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator
-from typing import TYPE_CHECKING
 
 from ..tables import table
 from .clock import Course, Flow
-
-if TYPE_CHECKING:
-    from ..faults import Fault
-    from .cluster import Cluster, Group, Node, Resource
+lazy from ..faults import Fault
+lazy from .cluster import Cluster, Group, Node, Resource
 
 ONLINE_FAILED = 5018
 RESOURCE_FAILED = 5038

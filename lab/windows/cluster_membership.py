@@ -3,17 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes that join and leave a cluster: start, stop and loss of the Cluster service."""
 
-from __future__ import annotations
-
 from collections.abc import Generator
-from typing import TYPE_CHECKING
 
 from ..tables import table
 from .clock import Course, Flow
-
-if TYPE_CHECKING:
-    from .cluster import Cluster, Group, Node
-    from .services import Service
+lazy from .cluster import Cluster, Group, Node
+lazy from .services import Service
 
 #: Exit code of a Cluster service that could not start: it ended unexpectedly.
 START_FAILED = 1067

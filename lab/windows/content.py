@@ -7,18 +7,13 @@ A file without content (`Entry.content` is None) can still be read over the netw
 seed, and its SHA-256 is that of these bytes, so that a client can compare what it has read.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterator
 from functools import cache
-from typing import TYPE_CHECKING
 
 from .program_head import head, version_of
-
-if TYPE_CHECKING:
-    from ..world import World
-    from .files import Entry
+lazy from ..world import World
+lazy from .files import Entry
 
 #: Size of the block, generated from the seed, that the content repeats. It begins like a program (MZ).
 BLOCK = 65536

@@ -3,18 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The context of a program on a host: an account, its logon session, its environment."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from . import rights
 from .environment import environment, is_system, profile_of
-
-if TYPE_CHECKING:
-    from ..world import World
-    from .host import Host, Process
-    from .scratch import Job
+lazy from ..world import World
+lazy from .host import Host, Process
+lazy from .scratch import Job
 
 PASSWORD_EXPIRED = 1330
 ACCOUNT_LOCKED_OUT = 1909

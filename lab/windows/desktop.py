@@ -7,16 +7,10 @@ Since Server 2016 each user has services of his own, whose names end with a suff
 exported services]. An administrator logs on again after a restart, so that they return under other names [R].
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ..tables import table
 from .service_list import service_of, windows_today
 from .systems import TODAY
-
-if TYPE_CHECKING:
-    from .host import Host
+lazy from .host import Host
 
 #: Seconds between the start of Windows and the next logon.
 _LOOKS_IN = 600.0

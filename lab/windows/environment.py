@@ -3,14 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The environment variables of a program, by the version of Windows and the account. [R]"""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from .systems import TODAY
-
-if TYPE_CHECKING:
-    from .host import Host
+lazy from .host import Host
 
 SYSTEM = "NT AUTHORITY\\SYSTEM"
 _NO_PROFILE = {

@@ -3,14 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The event logs of a host: their entries, and the size and retention that limit a log up to Server 2003."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from .host import Host
+lazy from .host import Host
 
 KEY = "HKLM\\SYSTEM\\CurrentControlSet\\Services\\Eventlog"
 #: The Retention of a log that is never overwritten [V, Windows 2000 Registry Reference].

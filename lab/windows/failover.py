@@ -10,21 +10,17 @@ one node gives up its vote. Which node that is, and how long it takes to detect 
 (cluster, there).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..errors import Win32Error
 from ..tables import table
 from .cluster import GROUP_MOVING, NODE_DOWN, NODE_NOT_FOUND, NODE_NOT_PAUSED, NODE_PAUSED, NOT_RUNNING
 from .services import Service
-
-if TYPE_CHECKING:
-    from ..world import World
-    from .host import Host
+lazy from ..world import World
+lazy from .host import Host
 
 SERVICE = "ClusSvc"
 UP = "up"

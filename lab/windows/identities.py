@@ -7,20 +7,15 @@ Sources of well-known identifiers: [V, MS-DTYP 2.4.2.4], for TrustedInstaller [V
 identifiers]. Their names in other languages: see `names.yml`.
 """
 
-from __future__ import annotations
-
 import hashlib
 import itertools
 import struct
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..tables import sentence
 from .local_groups import local_groups
-
-if TYPE_CHECKING:
-    from ..world import World
-    from .host import Host
+lazy from ..world import World
+lazy from .host import Host
 
 USER = 1
 DOMAIN_GROUP = 2

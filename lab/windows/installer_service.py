@@ -8,16 +8,11 @@ Msizap], or since Server 2016 a file [I, published logs]. The service continues 
 installation [R]. The events of a transaction: [V, published event logs].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 
 from .systems import TODAY
-
-if TYPE_CHECKING:
-    from .host import Host
+lazy from .host import Host
 
 SERVICE = "msiserver"
 LINGERS = 600.0

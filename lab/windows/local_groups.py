@@ -3,15 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The local groups of a host."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ..tables import sentence
-
-if TYPE_CHECKING:
-    from .host import Host
-
+lazy from .host import Host
 
 #: Groups that Exchange's setup and the domain have added to a server's administrators [V, exported members of the group
 #: on a server with Exchange 2019].

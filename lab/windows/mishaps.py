@@ -7,17 +7,12 @@ A fault file names them at a call, and the sweep of the tests at any moment. No 
 because none knows of it. So that end is no awaited event, and a repeated request never lets the clock leap to it.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from . import installer_service
-
-if TYPE_CHECKING:
-    from ..world import World
-    from .host import Host
+lazy from ..world import World
+lazy from .host import Host
 
 #: Simulated seconds that an attempt to reach a disconnected machine takes at speed 0, as for one that is down.
 ATTEMPT_COSTS = 10.0

@@ -8,17 +8,12 @@ is registered: [V, Microsoft's article 971187]. Without a user interface, Schedu
 suppressed [V, its page, and that of REBOOT]. A condition is a property, or NOT and a property.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from .msi_tables import Tables, read_tables
-
-if TYPE_CHECKING:
-    from .host import Host
+lazy from .host import Host
 
 FATAL = 1603
 UNKNOWN_PRODUCT = 1605

@@ -7,8 +7,6 @@ A package is a compound file. Each table is a stream that has its columns one af
 a common pool [V, the packages that msitools writes, compared with its msiinfo].
 """
 
-from __future__ import annotations
-
 import struct
 from string import ascii_lowercase, ascii_uppercase, digits
 
@@ -44,7 +42,7 @@ def read_tables(content: bytes) -> Tables | None:
             texts.append(streams["_StringData"][at : at + size].decode("cp1252"))
             at += size
         return {name: _rows(streams.get(name, b""), kinds, texts) for name, kinds in _COLUMNS.items()}
-    except (OSError, LookupError, ValueError, struct.error):
+    except OSError, LookupError, ValueError, struct.error:
         return None
 
 

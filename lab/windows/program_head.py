@@ -7,8 +7,6 @@
 VS_VERSIONINFO with VS_FIXEDFILEINFO]
 """
 
-from __future__ import annotations
-
 import struct
 from functools import cache
 

@@ -3,17 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The registry of a host: written values, and read-only views of the simulated system."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
-
-if TYPE_CHECKING:
-    from .host import Host
+lazy from .host import Host
 
 #: Data of a value: text (REG_SZ, REG_EXPAND_SZ), number (REG_DWORD), list of texts (REG_MULTI_SZ), bytes (REG_BINARY).
 Data = str | int | list[str] | bytes

@@ -10,23 +10,19 @@ MS-DTYP 2.5.3]. Passing through a folder needs no right, because everyone has th
 "File Access Rights Constants"].
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ..errors import Win32Error
 from ..tables import table
 from . import identities
 from .environment import is_system
-
-if TYPE_CHECKING:
-    from .context import Context
-    from .file_entries import Entry
-    from .host import Host
+lazy from .context import Context
+lazy from .file_entries import Entry
+lazy from .host import Host
 
 # Rights of files, and their meaning for folders [V, MS-DTYP 2.4.3 and Microsoft's "File Access Rights Constants"].
 READ_DATA = 0x1

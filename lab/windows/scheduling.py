@@ -7,19 +7,14 @@ A background program runs only while another thread, which holds the world's loc
 lends it the lock (a `Baton`).
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Generator
-from typing import TYPE_CHECKING
 
 from ..errors import ProcessEnded
-
-if TYPE_CHECKING:
-    from .clock import Clock
+lazy from .clock import Clock
 
 #: A course of work: a generator that yields seconds to wait, or another Flow to wait for.
-Course = Generator["float | Flow", None, None]
+Course = Generator["float | Flow"]
 
 
 class TransferableLock:

@@ -10,13 +10,9 @@ that this has started separately. When all have ended, the journal gets a line o
 run.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from .host import Host
+lazy from .host import Host
 
 #: The folder for lines to run, and its parent in the Windows folder. Earlier clients had both next to that.
 _FOLDERS = re.compile(r"[a-z]:(\\[^\\]+)?\\mailops(\\run(\\.*)?)?")

@@ -3,19 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The services of a host: those of its Windows, of installed products, and of its estate."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, MutableMapping, ValuesView
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..errors import EstateError
 from ..tables import sentence, table
 from .services import Service
 from .systems import TODAY
-
-if TYPE_CHECKING:
-    from .host import Host
+lazy from .host import Host
 
 Row = dict[str, Any]
 

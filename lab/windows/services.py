@@ -13,18 +13,14 @@ reports]. The registry shows that (LaunchProtected [V, exported keys]). An antiv
 without that value (denied) [R]. A service that refuses with 1052 still lets its start type be changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..errors import Win32Error
 from .clock import Course, Flow
 from .systems import TODAY
-
-if TYPE_CHECKING:
-    from .host import Host, Process
+lazy from .host import Host, Process
 
 DEPENDENT_RUNNING = 1051
 CANNOT_CONTROL = 1061

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Generations of Windows, for features that depend on them."""
 
-from __future__ import annotations
-
 #: Systems for Exchange 2013 and later; the last one runs only its management tools.
 TODAY = ("server2012r2", "server2016", "server2019", "server2022", "server2025", "windows11")
 SINCE_2003 = ("server2003", *TODAY)

@@ -3,17 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The task scheduler of a host. The command of a task runs as a background program under the task's account."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
 from .clock import Handle
 from .systems import TODAY
-
-if TYPE_CHECKING:
-    from .host import Host, Process
+lazy from .host import Host, Process
 
 FILE_NOT_FOUND = 2
 FILE_EXISTS = 80

@@ -12,17 +12,13 @@ He can also have planted the same files earlier in `C:\\mailops`, where every ac
 releases had theirs (`come_before`).
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from . import identities, rights
 from .context import Context
 from .file_entries import Entry
-
-if TYPE_CHECKING:
-    from ..world import World
-    from .host import Host
+lazy from ..world import World
+lazy from .host import Host
 
 NAME = "mailops"
 BEFORE = "C:\\mailops"

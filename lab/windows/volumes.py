@@ -7,20 +7,15 @@ Names of classes and properties: [V, Microsoft's documentation of Win32_Volume a
 letter is also mounted in the root of its drive [V, published scripts that leave these out].
 """
 
-from __future__ import annotations
-
 import re
 import uuid
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..tables import table
 from .file_entries import Volume
-
-if TYPE_CHECKING:
-    from .host import Host
-    from .wmi import Instance
+lazy from .host import Host
+lazy from .wmi import Instance
 
 MEGABYTE = 2**20
 LOCAL_DISK = 3

@@ -6,13 +6,10 @@
 Names of classes and properties, and numbers of event types and drives: [V, their documentation].
 """
 
-from __future__ import annotations
-
 import string
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 from ..tables import sentence, table
 from ..wording import wording
@@ -20,10 +17,8 @@ from . import failover
 from .local_groups import local_groups
 from .systems import TODAY
 from .volumes import LOCAL_DISK, Reference, mount_points, volumes
-
-if TYPE_CHECKING:
-    from .files import Entry
-    from .host import Host
+lazy from .files import Entry
+lazy from .host import Host
 
 COMPACT_DISC = 5
 ALIAS_SID = 4

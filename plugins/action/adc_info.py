@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: read whether a host has Active Directory Connector, its version, and whether its map files are customised."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..plugin_utils.actions.action import HostAction, Session

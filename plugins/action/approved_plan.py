@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: save the approved plan on a server, for a run that continues it from another control node."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 from ..plugin_utils.actions.action import HostAction, Session

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: write a catalogue file with the builds from Microsoft's Security Update Guide, on the control node."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime
 from os.path import expanduser
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: save that a server has passed the checks that end its update."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..plugin_utils.actions.action import HostAction, Session

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: save on a host the owners of the groups before an update, and the possible owners of virtual servers."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 from ..plugin_utils.actions.action import HostAction, Session

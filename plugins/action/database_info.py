@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: read where databases are active, whether they are mounted, and how many of their copies are healthy."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..plugin_utils.actions import account_options

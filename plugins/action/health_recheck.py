@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: read again the health checks that an updated server has not passed."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..plugin_utils.actions import health_baseline

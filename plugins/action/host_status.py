@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: read the current state of a host: services of Exchange, location of virtual servers, what is stopped."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: say which update each file in a package folder is, on the control node."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..plugin_utils.actions.action import ControlAction

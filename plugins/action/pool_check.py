@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: check that clients can reach a server before it joins its load balancer's pool."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Any
 

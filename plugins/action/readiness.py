@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: tell whether everything is ready for the maintenance window, on the control node."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Mapping
 from typing import Any

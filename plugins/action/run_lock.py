@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: lock a server at the start of a run, and decide whether the run can start."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..plugin_utils.actions.action import Session

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: end a successful run with its verdict, follow-up tasks and next command, unless a callback does that."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: start the services of Exchange 2003 or earlier that ran before an update, and did not come back."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..plugin_utils.actions.action import Session

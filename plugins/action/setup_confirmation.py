@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: wait until the operator has confirmed the Setups that have left no proof of their success."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..plugin_utils.actions.action import Session

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: delete what interrupted runs have left on a server, and what no run needs any more."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..plugin_utils.actions.action import HostAction, Session

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: ask at the terminal whether the update may start, on the control node."""
 
-from __future__ import annotations
-
 import os
 from typing import Any
 

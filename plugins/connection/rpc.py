@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connection plugin: NT 4.0, Windows 2000 and Server 2003 by SMB 1 and MS-RPC."""
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: rpc
 short_description: Connects to Windows NT 4.0, 2000 and Server 2003 over SMB 1 and MS-RPC, without WinRM

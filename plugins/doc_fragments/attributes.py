@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Support of all actions of the collection for Ansible's own keywords."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """Attributes of the actions that run against a host (and, as CONTROL, of those that do not)."""

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The option of the modules that may have to call a person."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """Option O(call)."""

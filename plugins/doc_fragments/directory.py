@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The option of the modules that read the directory for a step."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """Option O(directory), where it may be left out."""

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The option of the modules that wait for a host to answer."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """Option O(reach_timeout)."""

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The options of the modules that run cmdlets of Exchange 2013 and later."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """The connection to Exchange's cmdlets."""

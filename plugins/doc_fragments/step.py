@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The option with which a task carries out a planned step."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """Option O(step)."""

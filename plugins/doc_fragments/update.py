@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The options that say which update is meant."""
 
-from __future__ import annotations
-
 
 class ModuleDocFragment:
     """Options O(update) and O(catalogue), and as CATALOGUE the latter alone."""

@@ -4,8 +4,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Documentation of the action dag_info, which runs on the control node."""
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 ---
 module: dag_info

@@ -7,8 +7,6 @@ docs/development/benchmarks.md explains the figures. All but the processor time 
 lab, or read from its clock.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import resource

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The estate of the benchmarks for large sites."""
 
-from __future__ import annotations
-
 from typing import Any
 
 MOST_MEMBERS = 16

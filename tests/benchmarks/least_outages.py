@@ -9,8 +9,6 @@ only), how many of them cannot be updated at all, how many need more outages tha
 many plans are not the best. The exit code is 1 when there is such a plan.
 """
 
-from __future__ import annotations
-
 import sys
 import time
 from pathlib import Path

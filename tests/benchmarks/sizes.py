@@ -7,8 +7,6 @@
 figures differ, or if a member of a DAG of 16 sends too many cmdlets.
 """
 
-from __future__ import annotations
-
 import contextlib
 import io
 import sys

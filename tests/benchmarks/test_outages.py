@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure the outages of KB 328839 on the lab's clock, beside the sum of its steps. ``make benchmark`` shows them."""
 
-from __future__ import annotations
-
 import io
 from contextlib import redirect_stdout
 from pathlib import Path

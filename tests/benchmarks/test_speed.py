@@ -6,8 +6,6 @@
 Each limit is at least ten times what the code needs, and processor time does not grow when the machine is busy.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager

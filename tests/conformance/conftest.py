@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Options of the contract tests, which run against the lab or a Windows machine: docs/development/conformance.md."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

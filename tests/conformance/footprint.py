@@ -6,8 +6,6 @@
 This has to work where the tests find differences, so it uses no WMI, and little but exit codes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

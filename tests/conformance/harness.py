@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The course of a run: choose and check the machine, give the tests their fixtures, clean up, and report."""
 
-from __future__ import annotations
-
 import getpass
 import json
 import os

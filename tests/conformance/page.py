@@ -3,15 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The page of what agreed and what did not, without the site's names."""
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.capture.known_words import words
 from ansible_collections.mailops.exchange.plugins.plugin_utils.capture.pseudonyms import Pseudonymiser
@@ -22,10 +20,9 @@ AGREES = "Agreed"
 DIFFERS = "Differed"
 NOT_TRIED = "Not tried"
 _LONGEST = 400
-T = TypeVar("T")
 
 
-def relied_on_by(*code: Any) -> Callable[[T], T]:
+def relied_on_by[T](*code: Any) -> Callable[[T], T]:
     """Name the code that relies on a test's assumption: functions, or files. The docstring's first line states it."""
 
     def note(test: Any) -> Any:

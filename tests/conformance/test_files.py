@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files over WinRM and SMB, and the state folder."""
 
-from __future__ import annotations
-
 import hashlib
 import random
 from collections.abc import Callable

@@ -6,8 +6,6 @@
 Exit codes and events: [V, Windows Installer's pages on error codes and on event logging].
 """
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from collections.abc import Iterator

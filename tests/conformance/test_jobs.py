@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Jobs: scheduled tasks with a password, which outlive the connection."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

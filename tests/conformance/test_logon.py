@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The logon, and command lines in a shell of WinRM."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

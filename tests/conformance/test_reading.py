@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The readings of the preflight checks: registry, WMI, services, processes, drives, event logs, a pending restart."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Stopping and restoring services. The tests compile their own, with the C# compiler that Windows includes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Windows' installed updates, and the signs of an installation. The tests only read."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime
 

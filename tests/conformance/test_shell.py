@@ -7,8 +7,6 @@ The collection's script loads ``bin/RemoteExchange.ps1`` from the folder that Ex
 that variable for the one process, so no setting of the machine is changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

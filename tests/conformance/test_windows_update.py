@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A search by ansible.windows.win_updates. Nothing is downloaded or installed."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible.plugins.loader import action_loader

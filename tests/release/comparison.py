@@ -7,8 +7,6 @@ This file and the rows also run inside the last release, with this checkout's la
 ``plugins``, and from ``tests`` only what that release has, too.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import chdir

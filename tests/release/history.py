@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find the last release in git's history, and the folder of its saved answers."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ask the last release's own code for its answers, in a process of its own, and keep them for the next time."""
 
-from __future__ import annotations
-
 import inspect
 import json
 import os
@@ -40,7 +38,7 @@ class LastRelease:
         """Return what it has answered for a row earlier, or None."""
         try:
             return json.loads(self._file_for(name).read_text(encoding="utf-8"))
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return None
 
     def ask(self, name: str, folder: Path) -> Answers:

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The code of the last release plans an update, begins it, and is killed. This checkout finishes it."""
 
-from __future__ import annotations
-
 import json
 import os
 import zlib

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The minutes without mail that a calm night has. They stand in a file, so that a longer planned outage shows."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 from typing import TypedDict

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Play each mishap at each moment of an update. docs/development/testing.md explains `make sweep`."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import shlex

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The code with which a sweep plays: this checkout's, or the collection of another commit in this checkout's lab."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Iterable
 from hashlib import sha256

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compare the estate at the end of a night with one that is updated and in service."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ansible_collections.mailops.exchange.lab.exchange.exchange2000 import has_update

@@ -6,8 +6,6 @@
 So the part before a mishap is played only once. A fork has the lab's memory, and its files are restored afterwards.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 import os

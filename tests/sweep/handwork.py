@@ -7,8 +7,6 @@ The operator recognises commands, paths and the names of services in the text. A
 so that new wording changes no night.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

@@ -6,8 +6,6 @@
 docs/development/testing.md gives the reason for each limit.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 from fnmatch import fnmatchcase

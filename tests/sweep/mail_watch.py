@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure the minutes without mail, and those of them in which a server could have served."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
 

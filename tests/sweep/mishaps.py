@@ -6,8 +6,6 @@
 All methods need the lock of the lab's clock.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterator
 from contextlib import suppress

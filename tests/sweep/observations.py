@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a night has shown. It is plain JSON without a verdict, so a corrected oracle needs no night played again."""
 
-from __future__ import annotations
-
 from typing import TypedDict
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Start `make sweep` in the environment that tests/conftest.py gives to the other tests."""
 
-from __future__ import annotations
-
 import os
 import sys
 import time

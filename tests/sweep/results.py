@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The file of a sweep's results, with one line of JSON for each night."""
 
-from __future__ import annotations
-
 import fcntl
 import json
 from collections.abc import Iterable

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Play one night: an update with its mishap, the cure, the operator's handwork, and the reruns."""
 
-from __future__ import annotations
-
 import io
 import os
 import re
@@ -96,7 +94,7 @@ class Stage:
         seen = nothing_observed("")
         try:
             self._play(seen)
-        except (Exception, Crashed):
+        except Exception, Crashed:
             seen["errors"].append(traceback.format_exc())
         seen["errors"] += [*self.lab.lab.trouble, *self.world.journal.problems]
         seen["night"] = self.night.name

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The estates of the sweep. Each server has a virus scanner, and a Setup of six minutes."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from enum import StrEnum
 from typing import Any, NamedTuple

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Load once, before the forks, what each night would otherwise load for itself."""
 
-from __future__ import annotations
-
 import gc
 import importlib
 from collections.abc import Iterator

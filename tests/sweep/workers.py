@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Share the nights of a sweep among the cores."""
 
-from __future__ import annotations
-
 import os
 import sys
 import traceback

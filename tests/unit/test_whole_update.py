@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ansible updates the cluster of KB 328839, so that `make test` also shows that roles and modules fit together."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Add the file of the playbook ``catalogue`` to the collection's own catalogue: ``add_releases.py FILE``."""
 
-from __future__ import annotations
-
 import re
 import sys
 from datetime import date

@@ -6,8 +6,6 @@
 An unknown key is a misspelling. A required key needs no ``get``, which would tell the reader that it may be missing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 

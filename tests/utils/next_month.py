@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Add a made-up security update to a copy of the collection: ``next_month.py FOLDER``."""
 
-from __future__ import annotations
-
 import sys
 from datetime import timedelta
 from pathlib import Path

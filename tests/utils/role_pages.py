@@ -9,8 +9,6 @@ The settings are paragraphs, because Ansible evaluates and validates a role's op
 refuse values that the collection accepts, such as a blank one or an undefined name, and leave the servers locked.
 """
 
-from __future__ import annotations
-
 import re
 import textwrap
 from pathlib import Path

@@ -6,8 +6,6 @@
 ``make generate`` runs it. The pages decide where a setting is listed.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 import textwrap

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The supported versions of ansible-core. As a program it prints all of them for make, or the ``oldest``."""
 
-from __future__ import annotations
-
 import re
 import sys
 from pathlib import Path

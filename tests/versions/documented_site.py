@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site's folder with the files that the docs tell their reader to write."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -6,8 +6,6 @@
 ansible-core 2.22 and later hide their values, a 1 and a 25 too, wherever these occur in what a callback gets.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -6,8 +6,6 @@
 Before 2.19 the whole of a mapping is evaluated for one part of it, also what only other kinds of servers have.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

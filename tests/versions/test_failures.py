@@ -7,8 +7,6 @@ The faults are those of the sweep in tests/lab/faults/test_faults.py, whose imit
 for every version.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

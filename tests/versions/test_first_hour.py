@@ -7,8 +7,6 @@
 evaluated, so every playbook is run.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

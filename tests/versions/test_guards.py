@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Guards that rely on keywords of Ansible: ``break_when`` in a loop, and a template in ``check_mode``."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Settings beside an importing playbook are found with each release's own loader, vaults and templates."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The release of ansible-core before the first supported one lets a server run commands on the control node."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

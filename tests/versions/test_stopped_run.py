@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run that is stopped leaves no worker behind, whichever ansible-core and callbacks it has."""
 
-from __future__ import annotations
-
 import os
 import select
 import signal

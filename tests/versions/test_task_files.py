@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Task files of exchange_roll that a site's own tasks include: each finds what it needs, whoever includes it."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

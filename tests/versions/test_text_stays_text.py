@@ -6,8 +6,6 @@
 They differ: up to 2.18 every text is a template that is not marked otherwise, the names of hosts too.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ansible itself never shows a password of a failed task, whatever is wrong with the task."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

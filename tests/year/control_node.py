@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A control node that the playbook ``timer`` sets up. It runs the service's commands as systemd does."""
 
-from __future__ import annotations
-
 import getpass
 import json
 import os

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The operator on call, who knows the manual's commands, and of the servers only what the mails say."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 

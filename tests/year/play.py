@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Play a year on the generated timer: ``make year``. docs/development/testing.md has the rules."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The units of systemd that the playbook ``timer`` has written for a site."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from datetime import datetime

@@ -7,8 +7,6 @@ A model contains the names of real servers. Any attempt to look one of them up, 
 machine, fails.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import socket
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Filters for custom task files: the full path of a file, and whether one of its tasks was unreachable."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from ansible.errors import AnsibleFilterError

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Filter: start to record the responses of servers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from ansible import context

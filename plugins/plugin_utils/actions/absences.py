@@ -7,8 +7,6 @@ The run's own tasks wait for it once, for ``reach_timeout`` in all. After that t
 do not wait again until it has responded.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from math import inf

@@ -7,8 +7,6 @@ The default is the account of the connection. A password that is typed (``-k``),
 of AWX, is in no variable: Ansible gives it only to the connection.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

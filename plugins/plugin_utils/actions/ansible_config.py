@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ansible's own configuration. Its names are made at run time, so the type checker does not know them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -6,8 +6,6 @@
 Ansible's own sentences contain the wrong values, and Ansible shows all arguments of the task with them.
 """
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, TypedDict

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Extra variables with which AWX and Automation Controller describe a job [V, awx/main/models: awx_meta_vars]."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -8,8 +8,6 @@ characters of an event, colours included (EVENT_STDOUT_MAX_BYTES_DISPLAY), and f
 their data [V, awx/api/serializers.py, awx/main/tasks/callback.py]. On a terminal nothing changes.
 """
 
-from __future__ import annotations
-
 import multiprocessing
 import time
 from collections.abc import Callable, Iterable, Iterator

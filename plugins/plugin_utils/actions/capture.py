@@ -7,8 +7,6 @@ All names are known only after the last response. Until then the responses are i
 run has open. It disappears with the run, even if the run is killed.
 """
 
-from __future__ import annotations
-
 import fcntl
 import json
 import os

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Base class of the actions that ask who covers for a server: it gives them what only the inventory knows."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ..dag import client_cover

@@ -8,8 +8,6 @@ and everything after a ``#``. In YAML, double quotes turn ``\\e`` into a control
 template.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Mapping, Sequence

@@ -8,8 +8,6 @@ and folders that are read, whether a variable or an option of a module, connecti
 the filter ``mailops.exchange.control_file`` for it.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from functools import cache

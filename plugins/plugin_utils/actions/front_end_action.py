@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Base class of the actions that treat a front-end of Exchange 2000 or 2003 differently from a back-end."""
 
-from __future__ import annotations
-
 from ..run.progress import FACTS
 from .action import HostAction
 

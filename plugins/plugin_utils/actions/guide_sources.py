@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The documents of the Security Update Guide, from a web service or from saved files."""
 
-from __future__ import annotations
-
 import ssl
 import threading
 import zlib

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Generation of a host according to the inventory: Exchange 2003 and earlier with its Windows, or later versions."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 
 from .. import legacy_loader
@@ -45,5 +43,5 @@ def _are_legacy_updates(update: str) -> set[bool]:
     known = catalogue.builtin_updates()
     try:
         return {legacy_loader.is_legacy_update(known[key]) for key in update_keys(update, known)}
-    except (HostError, KeyError):
+    except HostError, KeyError:
         return set()

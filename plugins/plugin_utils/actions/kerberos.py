@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Kerberos in a run: whether it is chosen, whether there is a ticket, and the custom file next to the inventory."""
 
-from __future__ import annotations
-
 import importlib
 import math
 import os

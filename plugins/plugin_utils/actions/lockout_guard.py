@@ -11,8 +11,6 @@ Servers outside a domain whose accounts have the same name and password share th
 during a logon can cost one more attempt.
 """
 
-from __future__ import annotations
-
 import fcntl
 import hmac
 import os

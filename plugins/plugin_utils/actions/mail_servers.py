@@ -11,8 +11,6 @@ Up to Exchange 2003, the queue is a folder with a file for each message:
   that service the server has no SMTP.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Base class of actions that may need an operator at the server."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

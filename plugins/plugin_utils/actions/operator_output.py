@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Show the collection's own lines to the operator, without breaking output that a program reads."""
 
-from __future__ import annotations
-
 import os
 import select
 import sys

@@ -6,8 +6,6 @@
 Templates are only parsed. They are never evaluated or shown, because the arguments of a lookup may have a token.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hash what a run executes on each server, for the content of its plan (``rolling/content.py``)."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache
@@ -161,7 +159,7 @@ def _hash_media(update: Update, catalogue_hash: str) -> str:
         return ""
     try:
         return digest_of_medium(path, folders().cache_folder)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         # No copy has this hash. The plan is still made, because it may have to restore a server.
         return sha256([catalogue_hash, "unreadable"])
 

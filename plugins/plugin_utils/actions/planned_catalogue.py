@@ -8,8 +8,6 @@ So it does not matter what arrives in a package folder, or changes in a catalogu
 service. The copy is stored in Ansible's temporary folder of the run, which only its user can open.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Ansible has no event for an imported playbook.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

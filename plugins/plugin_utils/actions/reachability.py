@@ -9,8 +9,6 @@ next to the change record and in Ansible's own folder. The marks are empty files
 an unreachable host.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import stat
@@ -18,7 +16,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from pathlib import Path
-from typing import TypeVar, cast
+from typing import cast
 
 from ..hosts.errors import (
     LOGON_REFUSED,
@@ -36,8 +34,6 @@ from ..hosts.session import Session
 from ..hosts.timeouts import how_to_raise
 from .folders import own_folder, record_folder
 
-T = TypeVar("T")
-
 RECENT_SECONDS = 4 * 3600.0
 """Seconds. A setup takes two hours at most, even if its run was killed, and may restart the host at its end."""
 _PAUSE = 2.0
@@ -47,7 +43,7 @@ _STARTING_HINT = "a server that is still starting also refuses a correct passwor
 _FOLDER = "changed-hosts"
 
 
-def read_when_reachable(
+def read_when_reachable[T](
     session: Session,
     read: Callable[[], T],
     seconds: float,
@@ -135,7 +131,7 @@ def _is_accepted_soon(session: Session, accepted: Callable[[], bool]) -> bool:
     return accepted()
 
 
-def _read_with_one_retry(session: Session, read: Callable[[], T]) -> T:
+def _read_with_one_retry[T](session: Session, read: Callable[[], T]) -> T:
     """Read from a host that nobody has restarted. Retry only once, and only if it refused at once."""
     session.use_short_timeout()
     started = time.monotonic()

@@ -27,13 +27,11 @@ A repetition for 3, 4 or 5 resets the counts of 1 and 2. ``MailStaysOffline`` pa
 is not late.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..exchange.installer.preparations import MailStaysOffline
 from ..exchange.installer.wmi_recovery import wait_for_wmi_recovery
@@ -51,9 +49,7 @@ from .absences import Absence, is_given_up, is_run_stopping
 from .reachability import wait_for_controller
 from .restarts import forget_restart, last_start, seconds_to_come_back, wait_after_restart
 from .results import EXPECTED_ERRORS, after_repetition
-
-if TYPE_CHECKING:
-    from .action import HostAction
+lazy from .action import HostAction
 
 _MAX_RESUMPTIONS = 12
 """How often a task is resumed after a response was lost."""

@@ -10,8 +10,6 @@ Therefore the control node saves each start of Windows since a run has restarted
 has restarted a host recently, losing it is a failure like any other.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import suppress

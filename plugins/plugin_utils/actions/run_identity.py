@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Identity of a run of ansible-playbook, for other runs on the same servers, and whether it has ended."""
 
-from __future__ import annotations
-
 import os
 import socket
 from collections.abc import Mapping
@@ -88,7 +86,7 @@ def _is_from_earlier_boot(observed: ObservedLock) -> bool:
         return False
     try:
         uptime = float((_PROC / "uptime").read_text(encoding="ascii").partition(" ")[0])
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
     return observed.seconds_since_heartbeat > uptime
 
@@ -128,7 +126,7 @@ def _process_identity(number: int) -> str | None:
         stat = (_PROC / str(number) / "stat").read_text(encoding="utf-8", errors="replace")
         # The program's name stands in brackets before the rest, and can contain anything.
         start = stat.rpartition(")")[2].split()[19]
-    except (OSError, IndexError):
+    except OSError, IndexError:
         return None
     return f"{_system_identity()}/{start:0>12}/{number:010}"
 
@@ -151,7 +149,7 @@ def _boot_identity() -> str:
 def _read_identifier(path: Path) -> str:
     try:
         return UUID(path.read_text(encoding="ascii").strip()).hex
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return ""
 
 
@@ -167,6 +165,6 @@ def _system_identity() -> str:
     try:
         boot = (_PROC / "sys/kernel/random/boot_id").read_text(encoding="ascii").strip()
         namespace = (_PROC / "self/ns/pid").readlink()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return ""
     return _hash(f"{boot} {namespace} {os.getuid()}")

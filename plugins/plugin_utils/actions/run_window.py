@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The maintenance window that a run has resolved at its beginning, for actions and callbacks."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Mapping
 from typing import Any

@@ -6,8 +6,6 @@
 Each task has a process of its own, so the results wait in Ansible's temporary folder until the run's last task.
 """
 
-from __future__ import annotations
-
 import fcntl
 import json
 from collections.abc import Mapping

@@ -6,8 +6,6 @@
 The action reads them from the variables of the task's host. So they are not in the task, which Ansible would show.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace

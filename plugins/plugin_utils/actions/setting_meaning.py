@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check what the values of settings mean beyond their type: files, updates, steps, confirmations and the window."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
@@ -169,7 +167,7 @@ class MeaningChecker:
         """Check the task files of an update, if it has some."""
         try:
             update = self._action.update(options)
-        except (Refused, CatalogueError):
+        except Refused, CatalogueError:
             return
         for key in ("check", "prepare", "tasks"):
             if file := update.get(key):

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The options for Exchange's cmdlets that a task omits: those of the collection's role, or else those of the site."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -7,8 +7,6 @@ Others may write to some of these folders. A template could start a program, and
 warnings. So nothing is loaded or templated here.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable, Collection, Iterator
@@ -83,7 +81,7 @@ class SiteFiles:
         except OSError as error:
             self.unread[file] = f"cannot be read ({error.strerror})"
             return []
-        except (AnsibleError, ValueError):
+        except AnsibleError, ValueError:
             self.locked.add(file)
             return []
         # The text of a program, such as the inventory of an AWX job, does not tell what it prints.

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Arguments of an action and their defaults. Only its documentation defines them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import cache

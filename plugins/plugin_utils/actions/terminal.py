@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The terminal at which Ansible was typed, as a worker can use it."""
 
-from __future__ import annotations
-
 import os
 import select
 import termios

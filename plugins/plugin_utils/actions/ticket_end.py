@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Warn of a ticket of kinit that ends before the run does. That is no refusal, because a service may renew it."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Mapping
 from datetime import datetime

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read the operator's command line by the options of Ansible's own parser, which accepts many spellings of each."""
 
-from __future__ import annotations
-
 import argparse
 import re
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """User or schedule that runs Ansible."""
 
-from __future__ import annotations
-
 import getpass
 import os
 from collections.abc import Mapping
@@ -17,7 +15,7 @@ def user() -> str:
     """Return the user's name, or an empty text if the system has none, as in some containers."""
     try:
         return getpass.getuser()
-    except (KeyError, OSError):
+    except KeyError, OSError:
         return ""
 
 

@@ -6,8 +6,6 @@
 Ansible only tells the value that wins. This reads its sources in the same order (ansible/vars/manager.py, get_vars).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Work that ansible-playbook does once, so that the workers that it forks for each task and host inherit the result."""
 
-from __future__ import annotations
-
 import codecs
 import gc
 import inspect

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The needs of the update windows-updates: the collection ansible.windows, and a connection for its modules."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.plugins.loader import action_loader

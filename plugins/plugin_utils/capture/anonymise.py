@@ -7,8 +7,6 @@ Names of properties, types and attributes stay, because they come from Exchange 
 knowing.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any

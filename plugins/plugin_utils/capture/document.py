@@ -54,8 +54,6 @@ with the key ``is``, and these further keys::
     certificate     thumbprint, subject, names, ends
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

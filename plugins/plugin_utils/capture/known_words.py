@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Words that stay in a capture: those of Windows and Exchange, which are the same at every site."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cache

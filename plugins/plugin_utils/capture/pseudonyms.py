@@ -12,8 +12,6 @@ A server may be called ``mail``. Such a name is learnt where it can only be a na
 except where no name can stand: in a registry key, as a state, in a name that Exchange or this collection has chosen.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Callable, Iterable

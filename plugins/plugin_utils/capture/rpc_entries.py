@@ -7,8 +7,6 @@ An entry does not have the text of the call, only its meaning: ``asked`` names t
 log or path.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Errors of Exchange's cmdlets and of the connection to them: one sentence each, with the remedy of that cause."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Sequence

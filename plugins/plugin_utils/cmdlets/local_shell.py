@@ -11,8 +11,6 @@ An open PowerShell keeps Exchange's setup from starting. So the script ends with
 minutes without a request; ``end_local_shells`` ends what is left.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import secrets

@@ -8,8 +8,6 @@ reads a thousand objects, nearly all of whose properties are texts, numbers, tim
 and psrpcore decodes the rest.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable
 from datetime import datetime

@@ -8,8 +8,6 @@ share the process of an application pool [V]. A gap shows in a message that lack
 the connection breaks. A server sends nothing twice.
 """
 
-from __future__ import annotations
-
 import codecs
 import logging
 from collections.abc import Iterator, Mapping

@@ -6,8 +6,6 @@
 The endpoint does not answer while its server is updated, so several servers may be named.
 """
 
-from __future__ import annotations
-
 import base64
 import time
 from collections.abc import Mapping, Sequence

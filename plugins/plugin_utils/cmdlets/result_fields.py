@@ -10,8 +10,6 @@
 data/fields.yml lists the fields with their kinds; ``hosts/typed_fields`` says what the kinds mean.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import cache
 from pathlib import Path

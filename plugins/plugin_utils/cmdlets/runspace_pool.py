@@ -6,14 +6,12 @@
 A pool that was left is deleted on its server, because each counts against a limit there.
 """
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 from xml.etree import ElementTree as ET
 
 from ..hosts.clock import Clock
@@ -35,7 +33,6 @@ with contextlib.suppress(ImportError):  # reported by require(), when a connecti
     from pypsrp.shell import WinRS
     from pypsrp.wsman import OptionSet, SelectorSet
 
-T = TypeVar("T")
 
 _NAMESPACE = "http://schemas.microsoft.com/powershell"
 _RESOURCE = f"{_NAMESPACE}/Microsoft.Exchange"
@@ -114,7 +111,7 @@ class PoolConnection:
         self._cmdlet_count += 1
         return opened
 
-    def when_free(self, action: Callable[[], T]) -> T:
+    def when_free[T](self, action: Callable[[], T]) -> T:
         """Return what ``action`` returns. If the account has reached a limit, for example by parallel tasks, wait.
 
         A server refuses before it begins anything.
@@ -249,7 +246,7 @@ class PoolConnection:
             self._link = PoolTransport(self._endpoints[0], self._clock)
         return self._link
 
-    def exchange(self, action: Callable[[], T], *, may_have_run: bool) -> T:
+    def exchange[T](self, action: Callable[[], T], *, may_have_run: bool) -> T:
         """Send one request. Raises HostError: ConnectionLost if it ``may_have_run`` and nobody knows whether it has."""
         link = self._connect()
         try:

@@ -7,8 +7,6 @@ Exchange sends properties with their types or as text, depending on the connecti
 property that is not a simple value becomes its text.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime, timedelta

@@ -9,8 +9,6 @@ named, some of them do not apply [V, "Configure activation policy for a mailbox 
 to bring a database back to where it was, and for standby copies if the operator agrees.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from . import remedies

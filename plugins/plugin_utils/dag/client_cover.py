@@ -19,8 +19,6 @@ Keys of a server: ``inactive`` maps each inactive component to its requesters, `
 its response, ``optional`` lists which of IMAP and POP are in use, and ``accepts`` the health checks that may fail.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 

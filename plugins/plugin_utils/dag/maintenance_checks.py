@@ -4,8 +4,6 @@
 
 """Rules that decide whether a member may be put into maintenance now, alone or together with others."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The commands with which an administrator takes a server out of maintenance mode, with or without its state file."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from ..formats.state_files import SavedMaintenance, SavedMember, ServiceEntry

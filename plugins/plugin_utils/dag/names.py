@@ -4,8 +4,6 @@
 
 """Quotes the names of servers and databases for Exchange's shell."""
 
-from __future__ import annotations
-
 import re
 
 # Names that need no quotes. A name that begins with a digit could be read as a number: 1e3, 10kb.

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Advice for a server whose components somebody other than a run has taken offline."""
 
-from __future__ import annotations
-
 from ..formats.components import (
     HUB_TRANSPORT,
     INACTIVE,

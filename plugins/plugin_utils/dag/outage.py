@@ -6,8 +6,6 @@
 ``maintenance_checks`` keeps a reserve of votes and copies. These rules object only to the loss itself.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from .maintenance_checks import Objection, copies_without

@@ -7,8 +7,6 @@
 All objects are immutable. Each change returns a new ``Dag``, so that a planner can simulate what comes next.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, fields, replace
 from typing import Any

@@ -4,8 +4,6 @@
 
 """Transient states of copies during a switchover, which end by themselves within seconds."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 

@@ -7,8 +7,6 @@
 All reports use these texts, so that they agree with each other.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 

@@ -6,8 +6,6 @@
 A killed run also leaves resources offline beside a running store. Only the System log tells the two apart.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..exchange.installer.virtual_server_troubles import read_resource_failures

@@ -16,8 +16,6 @@ first string names what was saved is [R], and this name is translated.
 Exchange 5.5 logs other numbers, which prove no backup [V, Q219035].
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import cache

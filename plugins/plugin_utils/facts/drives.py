@@ -7,8 +7,6 @@ A volume may be mounted in a folder, and then the drive above it says nothing ab
 and a folder, such as recovery partitions, are irrelevant.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

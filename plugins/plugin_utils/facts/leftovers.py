@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Leftovers of earlier runs on a server with Exchange 2013 or later, which no longer count for checks and plans."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..exchange.catalogue.modern_exchange import TOOLS

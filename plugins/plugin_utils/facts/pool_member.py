@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read whether an installer has changed a member of an Exchange 2003 pool. Nothing is changed."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from ..exchange.installer import marks

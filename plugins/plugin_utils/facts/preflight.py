@@ -7,10 +7,7 @@ Each part is read separately. If a part cannot be read, it is None, with the rea
 reports that. Only a host that does not respond at all is an error.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
-from typing import TypeVar
 
 from ..cmdlets import local_shell
 from ..exchange.catalogue import modern_exchange
@@ -44,8 +41,6 @@ from ..legacy_loader import legacy_for_host
 from ..updates.waiting_restart import SERVICING_RESTART_REASON
 from ..updates.windows_calls import WINDOWS_UPDATE_RESTART_REASON
 from . import backup_evidence, drives
-
-T = TypeVar("T")
 
 CODE_PAGE_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\Nls\CodePage"
 LANGUAGE_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\Nls\Language"
@@ -438,7 +433,7 @@ def _read_backup_evidence(session: Session, role: str, now: float, lookback_hour
     }
 
 
-def _read_or_report(what: str, problems: dict[str, str], read: Callable[[], T]) -> T | None:
+def _read_or_report[T](what: str, problems: dict[str, str], read: Callable[[], T]) -> T | None:
     """Return the result of ``read``. If it fails, add the reason to the problems and return None."""
     try:
         return read()

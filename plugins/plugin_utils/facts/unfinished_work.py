@@ -7,8 +7,6 @@
 The server alone answers that. It does not matter which updates this run has, or how long ago an earlier one has begun.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from ..exchange.guards import return_to_service

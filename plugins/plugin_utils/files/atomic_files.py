@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files in folders of the control node where others may write: replaced as a whole, and never through a link."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import stat

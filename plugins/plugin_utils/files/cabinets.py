@@ -7,8 +7,6 @@ Header, folders and files: [V] Microsoft's specification of the format (MS-CAB).
 part of the header is signed: [V] osslsigncode, which signs cabinets and checks those of Microsoft.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 from dataclasses import dataclass

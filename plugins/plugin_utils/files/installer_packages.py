@@ -7,8 +7,6 @@ olefile repeats its work as often as a number in the file says. Header: [V] MS-C
 olefile reads them.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress

@@ -6,8 +6,6 @@
 A file may be the wrong one, or somebody else's. docs/security.md refers to this file for the limits.
 """
 
-from __future__ import annotations
-
 import errno
 import json
 import os

@@ -7,8 +7,6 @@ All relative paths on the control node are resolved in the same way: first next 
 where the run was started. ``actions/folders.py`` knows these folders. Code without Ansible passes them itself.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator

@@ -7,8 +7,6 @@ With a control code a server could clear the screen, write "all is well" over a 
 bidirectional controls could show the letters of a name in another order.
 """
 
-from __future__ import annotations
-
 import re
 
 # C0 except tab and line ends, DEL, C1 (0x9B begins a command as ESC [ does), and Unicode's bidirectional controls.

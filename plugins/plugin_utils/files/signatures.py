@@ -11,8 +11,6 @@ A signature that depends on SHA-1 or MD5, for the file or for one of its certifi
 such. Microsoft signs with SHA-2 only since May 2021 [V, KB5003341].
 """
 
-from __future__ import annotations
-
 import hashlib
 import struct
 import uuid
@@ -323,7 +321,7 @@ def _signature_is_valid(certificate: Any, signature: bytes, data: bytes, hash_na
             key.verify(signature, data, ec.ECDSA(algorithm))
         else:
             return False
-    except (InvalidSignature, UnsupportedAlgorithm):
+    except InvalidSignature, UnsupportedAlgorithm:
         return False
     return True
 
@@ -371,7 +369,7 @@ def _is_issued_by(certificate: Any, authority: Any, tolerated_hashes: tuple[str,
         ):
             return False
         return bool(authority.extensions.get_extension_for_class(x509.BasicConstraints).value.ca)
-    except (ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm):
+    except ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm:
         return False
     except x509.ExtensionNotFound:
         # The oldest of the authorities does not have this extension.

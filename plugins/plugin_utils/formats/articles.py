@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Updates without a package, as checks, plans and records list them."""
 
-from __future__ import annotations
-
 from typing import TypedDict
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The result of a preflight check. ``gates/judge.py`` makes it, and the plan's pages and the record show it."""
 
-from __future__ import annotations
-
 from typing import TypedDict
 
 from . import rules

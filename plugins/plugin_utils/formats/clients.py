@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The services of Exchange 2013 and later for clients and for incoming mail, as ``layout_info`` reads them."""
 
-from __future__ import annotations
-
 from typing import NotRequired, TypedDict
 
 

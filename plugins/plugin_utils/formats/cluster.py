@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A cluster of Exchange 2003 or earlier, as ``cluster_info`` returns it. ``up_to_2003/cluster/model.py`` makes it."""
 
-from __future__ import annotations
-
 from typing import NotRequired, TypedDict
 
 from .states import ClusterServiceState, GroupState, NodeState, ResourceState

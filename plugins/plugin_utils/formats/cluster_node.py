@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The report of a node of a cluster with Exchange 5.5, for an installation on another node."""
 
-from __future__ import annotations
-
 from typing import TypedDict
 
 from .cluster import ClusterFacts

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Server components of Exchange 2013 and later: their requesters, and the one definition of maintenance mode."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from .organization import ComponentFacts

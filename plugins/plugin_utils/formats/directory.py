@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Active Directory, as ``directory_info`` returns it."""
 
-from __future__ import annotations
-
 from typing import NotRequired, TypedDict
 
 from .host import DirectoryServer

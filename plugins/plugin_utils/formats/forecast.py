@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a plan expects of a cluster with Exchange 2003 or earlier at one point. ``rolling/forecast.py`` makes it."""
 
-from __future__ import annotations
-
 from typing import NotRequired, TypedDict
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The health of an updated server, as a later run reads it again."""
 
-from __future__ import annotations
-
 from typing import Literal, NotRequired, TypedDict
 
 from .host import Exchange

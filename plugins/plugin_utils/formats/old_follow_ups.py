@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Convert the follow-up tasks in the plans and records of releases before 2.0.0, which saved only their sentences."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An organization of Exchange 2013 and later, as ``organization_info`` returns it."""
 
-from __future__ import annotations
-
 from typing import NotRequired, TypedDict
 
 

@@ -3,6 +3,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Names under which Ansible knows plugins of this collection."""
 
-from __future__ import annotations
-
 RECORD_CALLBACK = "mailops.exchange.change_record"

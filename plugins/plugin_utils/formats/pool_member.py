@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The state of a front-end after the update of its pool has stopped."""
 
-from __future__ import annotations
-
 from typing import TypedDict
 
 

@@ -8,8 +8,6 @@ The code that finds a violation also describes it and its remedy: see ``problems
 each rule means.
 """
 
-from __future__ import annotations
-
 from typing import Literal
 
 Name = Literal[

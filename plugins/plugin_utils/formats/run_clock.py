@@ -7,8 +7,6 @@ Like the locale, it is a property of the process. Each action and each callback 
 (``actions/run_window.py``). Times in files for programs stay in UTC.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta, timezone, tzinfo

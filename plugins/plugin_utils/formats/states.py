@@ -7,8 +7,6 @@ The types let mypy notice a misspelt word. At run time the words are plain text,
 type: a server, or the file of another release, may bring one that is not listed here.
 """
 
-from __future__ import annotations
-
 from typing import Literal, get_args
 
 JobPhase = Literal["none", "prepared", "armed", "running", "finished", "interrupted"]

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What ``incoming.check_stored`` has to know of the fields that a run has stored on a server."""
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import Any, Literal, get_origin
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An update of the catalogue. ``exchange/catalogue`` completes and checks each one when it is loaded."""
 
-from __future__ import annotations
-
 from typing import NotRequired, TypedDict
 
 from .incoming import read_as

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The verdict on a server, as the patch report and the change record have it."""
 
-from __future__ import annotations
-
 from typing import TypedDict
 
 

@@ -8,8 +8,6 @@ Once it has expired or is missing, Outlook on the web and the Exchange admin cen
 Exchange [V, Microsoft's page on failed updates].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..formats.states import CheckVerdict

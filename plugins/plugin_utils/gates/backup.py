@@ -6,8 +6,6 @@
 Requirements: G1 and G2 in docs/development/kb328839.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import filterfalse
 from typing import NamedTuple

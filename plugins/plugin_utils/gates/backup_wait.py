@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The wait for a running backup, which often begins at the same hour as the maintenance window."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..formats.checks import CheckResult

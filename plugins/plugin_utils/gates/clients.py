@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preflight check on the cover for clients and incoming mail."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..dag import client_cover as rules

@@ -6,8 +6,6 @@
 Requirements: G9 and G11 in docs/development/kb328839.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..formats.host import HostFacts, OtherRun, RunningInstaller, ServiceFacts

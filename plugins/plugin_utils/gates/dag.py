@@ -8,8 +8,6 @@ first one is in maintenance mode. After an interrupted run, one member may be ou
 The plan checks the same again for the state that it finds.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 

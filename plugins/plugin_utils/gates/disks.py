@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preflight check on free disk space."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from math import ceil
 

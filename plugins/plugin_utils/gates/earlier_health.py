@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preflight check on servers that have not passed a health check since their update."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..formats.checks import CheckResult

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Parts of the preflight checks for Edge Transport servers, which have neither remote cmdlets nor a domain."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..dag.offline_advice import describe_other_requests, how_to_bring_online

@@ -4,8 +4,6 @@
 
 """The preflight check on updates that harm Exchange. It only warns, because the run may install the repair."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..updates.harmful import harm_from_updates, harm_on_server

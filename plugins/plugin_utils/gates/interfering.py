@@ -7,8 +7,6 @@ KB 328839 (G9) asks to close antivirus programs and to stop all services and pro
 ones are in data/interfering.yml, each with its source.
 """
 
-from __future__ import annotations
-
 import fnmatch
 import re
 from collections.abc import Iterable, Iterator, Mapping

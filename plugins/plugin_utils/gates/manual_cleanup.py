@@ -4,8 +4,6 @@
 
 """What an administrator has to clean up after an update: a failed end of Setup, and needless overrides."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..formats.organization import SettingOverride

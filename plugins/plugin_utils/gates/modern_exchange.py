@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preflight checks on Exchange 2013 and later: cmdlets, maintenance mode, certificates, support."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from ..dag.manual_commands import end_maintenance_commands, manual_maintenance_remedy

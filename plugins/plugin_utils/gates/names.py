@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preflight check on host names: each name of the run must be a separate computer, and not another server."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

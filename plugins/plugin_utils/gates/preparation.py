@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preflight check on the preparation of Active Directory for cumulative updates of Exchange 2013 and later."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..updates import domain_hardening

@@ -6,8 +6,6 @@
 Requirements: G3 and G4 in docs/development/kb328839.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..formats.update import Update

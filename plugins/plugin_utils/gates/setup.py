@@ -6,8 +6,6 @@
 The prerequisites are in data/setup.yml.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

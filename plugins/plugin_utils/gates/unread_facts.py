@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The finding of a preflight check that needs a fact which a host has not reported."""
 
-from __future__ import annotations
-
 from .model import WARNING, Finding, View
 
 CHECK_MANUALLY = "Check it manually before the run; the observation shows the cause."

@@ -6,8 +6,6 @@
 Requirement: A6 in docs/development/kb328839.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 

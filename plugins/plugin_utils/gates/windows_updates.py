@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Findings on updates of Windows: packages (.msu) that wusa.exe would refuse, and a Windows that updates itself."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..formats.update import Update

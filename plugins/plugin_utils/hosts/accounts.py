@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""Names of accounts. The same account is written as ``DOMAIN\name``, ``name@domain.example`` or ``name``. Pure."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 PASSWORD_STORAGE_REMEDY = (

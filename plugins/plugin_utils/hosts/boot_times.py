@@ -8,8 +8,6 @@ a *boot stamp*, which is a boot time with the uptime behind it: ``20261122101500
 serves as a stamp without an uptime, as in the files of releases up to 1.9.0.
 """
 
-from __future__ import annotations
-
 import re
 
 from ..formats.windows_start import WindowsStart, has_moved, is_restart, parse_boot_time

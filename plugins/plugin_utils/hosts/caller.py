@@ -7,8 +7,6 @@ In check mode the earlier tasks of a playbook have changed nothing. The collecti
 from the plan, and refuse whatever they find wrong. A user's task has no plan, so it assumes such a state and says so.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import NamedTuple, NoReturn
 

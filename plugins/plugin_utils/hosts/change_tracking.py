@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tracking of changes: whether a session has changed its host, and a call before the first change."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Clocks of sessions and waits: the real time, or that of a simulated estate."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Dates in the format of WMI, and as epoch seconds. Pure."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime, timedelta
 

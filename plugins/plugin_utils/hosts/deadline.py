@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A time limit that several waits share."""
 
-from __future__ import annotations
-
 from .session import Session
 from .timeouts import with_seconds
 from .wait import ProgressReporter

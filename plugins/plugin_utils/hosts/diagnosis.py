@@ -7,22 +7,18 @@ Each step returns a finding, and none raises, so the doctor continues as far as 
 in that channel's own file; steps that only need a session are in ``host_checks``.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import socket
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..formats.states import DoctorVerdict
 from . import rehearsal, sockets
 from .addresses import format_address, is_ipv6
 from .errors import HostError
-
-if TYPE_CHECKING:
-    from .session import Session
+lazy from .session import Session
 
 _TIMEOUT = 10.0
 """Seconds to wait for a port to respond."""

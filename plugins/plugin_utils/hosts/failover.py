@@ -17,8 +17,6 @@ cluster's WMI provider and of the cluster API. A DAG without an IP address of it
 reached through its members [V].
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass

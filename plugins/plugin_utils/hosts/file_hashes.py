@@ -7,8 +7,6 @@ Server 2003 knows no SHA-256 before KB 938397 [V, Microsoft's PKI team: SHA2 and
 the file back over SMB.
 """
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 
 from .errors import CommandFailed, HostError

@@ -7,19 +7,15 @@ A scanner may open a file that has just been written, so that Windows refuses to
 657 of ansible.windows]. Only the refused step is repeated, because a file that is written again is scanned again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TypeVar
 
 from .errors import HostError
 
-T = TypeVar("T")
 _PAUSES = (2, 4, 9)
 """Seconds before each repetition."""
 
 
-def repeat_while_held(
+def repeat_while_held[T](
     change: Callable[[], T], may_be_held: Callable[[HostError], bool], sleep: Callable[[float], None]
 ) -> T:
     """Make an idempotent change, and repeat it for some seconds while its error may come from a held file."""

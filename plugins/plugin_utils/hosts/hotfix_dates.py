@@ -10,8 +10,6 @@
 * ``20131023``, ``2013/10/23`` and ``10-23-2013`` were reported, too [V, a question on these forms].
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from contextlib import suppress

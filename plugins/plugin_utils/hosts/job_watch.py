@@ -8,8 +8,6 @@ read the job's exit code and the state of WMI. An installer starts WMI again wit
 end [R]. That only decides how often the job is checked, never whether it has ended.
 """
 
-from __future__ import annotations
-
 from .console import files
 from .errors import Unreadable
 from .session import Session

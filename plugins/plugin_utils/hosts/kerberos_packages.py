@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Packages of the control node's Linux distribution that pip needs to compile the libraries for Kerberos."""
 
-from __future__ import annotations
-
 import importlib
 import platform
 import shutil

@@ -8,16 +8,11 @@ if nobody but administrators can have written it, and nothing from there is ever
 that is protected from others (``Session.run_folder``). When all work is finished, the old folder is moved away.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 from .errors import HostError, Refused, Unreadable
-
-if TYPE_CHECKING:
-    from .session import Session
+lazy from .session import Session
 
 ROOT = r"C:\mailops"
 _STARTED_FILE = "started.txt"

@@ -3,13 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Log files to which installers append: their new lines, and those that contain known phrases."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from .session import Session
+lazy from .session import Session
 
 
 def line_counts(session: Session, paths: Sequence[str]) -> list[int]:

@@ -3,16 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reports a host that does not respond during a wait, and ends the wait if it keeps refusing the logon."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from ..formats import run_clock
 from .errors import LOGON_REFUSED, ConnectionLost, NotTried, Unreachable
-
-if TYPE_CHECKING:
-    from .session import Session
+lazy from .session import Session
 
 CONNECTION_ERRORS = (Unreachable, ConnectionLost)
 """The errors of a host that does not respond, before or during a call."""

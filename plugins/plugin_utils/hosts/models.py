@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plain data that sessions return."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from ..formats.states import ServiceState, StartType

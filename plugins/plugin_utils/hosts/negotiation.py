@@ -3,23 +3,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How a logon begins: by Kerberos or NTLM if either may be used, and while a domain controller restarts."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TypeVar
 
 from .clock import Clock
 from .errors import HostError, KdcUnavailable
 from .winrm.kerberos_errors import is_wrong_password, may_be_restarting_kdc
 
-T = TypeVar("T")
-
 _KDC_RETRIES = 12
 _KDC_PAUSE_SECONDS = 10.0
 
 
-def begin_logon(protocol: str, begin: Callable[[str], T]) -> T:
+def begin_logon[T](protocol: str, begin: Callable[[str], T]) -> T:
     """Begin a logon by a protocol; ``negotiate`` means Kerberos, or NTLM if Kerberos gives no ticket.
 
     pyspnego can negotiate by itself, but then hides that the domain has refused the password, and NTLM tries it again.
@@ -47,7 +42,7 @@ def existing_account(user: str | None) -> Iterator[None]:
         raise
 
 
-def wait_for_kdc(log_on: Callable[[], T], clock: Clock) -> T:
+def wait_for_kdc[T](log_on: Callable[[], T], clock: Clock) -> T:
     """Log on, and repeat that for two minutes while it raises KdcUnavailable."""
     for _retry in range(_KDC_RETRIES):
         try:

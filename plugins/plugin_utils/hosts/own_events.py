@@ -6,8 +6,6 @@
 Clusters of Windows 2000 and Server 2003 do that by default [V, EnableEventLogReplication, KB 283078].
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..wording.servers import short

@@ -9,8 +9,6 @@ Browsers and antivirus programs leave such entries on healthy servers every few 
 they concern neither Windows nor Exchange.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from itertools import zip_longest

@@ -3,13 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Search for running programs by the image names of a host's processes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from .session import Session
+lazy from .session import Session
 
 MODERN_INSTALLERS = ("exsetup.exe", "exsetupui.exe", "wusa.exe")
 """Processes of Exchange's own setup since 2013 [V], and of updates of Windows [V]. Windows Installer is left out,

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Kerberos realms and domain controllers, as found in this machine's DNS and ``krb5.conf``."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

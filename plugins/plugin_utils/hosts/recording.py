@@ -6,12 +6,8 @@
 It belongs to the process: each task of Ansible is a fork of a process that either has a recorder or has not.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
-from typing import Any, Protocol, TypeVar
-
-T = TypeVar("T")
+from typing import Any, Protocol
 
 
 class Recorder(Protocol):
@@ -30,7 +26,7 @@ class Recorder(Protocol):
 recorder: Recorder | None = None
 
 
-def record_answer(channel: str, where: Any, question: Any, answer: T) -> T:
+def record_answer[T](channel: str, where: Any, question: Any, answer: T) -> T:
     """Pass a response to the recorder, if there is one, and return it."""
     if recorder is not None and getattr(where, "is_recorded", True):
         recorder.add_answer(channel, where, question, answer)

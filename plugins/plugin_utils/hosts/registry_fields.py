@@ -11,8 +11,6 @@
 data/keys.yml lists the values that are read, with their kinds; ``typed_fields`` explains the kinds.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache, lru_cache
 from pathlib import Path

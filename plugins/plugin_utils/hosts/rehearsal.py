@@ -8,8 +8,6 @@ address, its ``ports`` each address to the ports that the lab serves there, and 
 That file is in the rehearsal's folder.
 """
 
-from __future__ import annotations
-
 import errno
 import json
 import os

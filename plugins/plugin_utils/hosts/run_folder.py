@@ -11,8 +11,6 @@ This is verified once in each run, before anything in the folder is read. Anybod
 administrator of the host.
 """
 
-from __future__ import annotations
-
 import fcntl
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
@@ -20,13 +18,10 @@ from dataclasses import dataclass, replace
 from hashlib import sha256
 from pathlib import Path
 from secrets import token_hex
-from typing import TYPE_CHECKING
 
 from .errors import Refused, Unreadable
 from .rights import ADMINISTRATORS, Account, Rights
-
-if TYPE_CHECKING:
-    from .session import Session
+lazy from .session import Session
 
 NAME = "mailops"
 

@@ -7,8 +7,6 @@ A name may have addresses at which nobody responds, for example that of a replic
 after the other, each until its timeout. And its timeout for a response begins again with each piece of it.
 """
 
-from __future__ import annotations
-
 import errno
 import math
 import selectors
@@ -82,7 +80,7 @@ def reachable_address(name: str, port: int, timeout: float) -> str:
     name = rehearsal.route(name, port)
     try:
         addresses = socket.getaddrinfo(name, port, type=socket.SOCK_STREAM)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return name
     if len(addresses) < 2:
         return name

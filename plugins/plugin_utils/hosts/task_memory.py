@@ -3,14 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a task knows beyond one wait and one attempt: how long its host is silent, and which jobs it has started."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from .jobs import JobState
+lazy from .jobs import JobState
 
 
 @dataclass

@@ -6,8 +6,6 @@
 A plain number is a limit that nobody can raise. Arithmetic returns plain numbers, and these functions keep the name.
 """
 
-from __future__ import annotations
-
 from .clock import Clock
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks after a failed connection whether the port expects TLS instead of plain text, or the other way round."""
 
-from __future__ import annotations
-
 import ssl
 
 from .sockets import connect

@@ -3,11 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Waiting for a state, with a timeout and reports of progress."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 from ..formats.action_results import ErrorDetails
 from ..wording.durations import format_limit, format_wait
@@ -15,7 +12,6 @@ from .clock import Clock
 from .errors import WaitTimeout
 from .timeouts import how_to_raise, whole_limit
 
-T = TypeVar("T")
 Progress = Callable[[str], None]
 _MAX_DELAY_FRACTION = 0.05
 """Longest delay with which the end of a long wait is noticed, as a fraction of its duration."""
@@ -56,7 +52,7 @@ class ProgressReporter:
             self._next = _next_report_time(elapsed)
 
 
-def wait_for(
+def wait_for[T](
     probe: Callable[[], T | None],
     *,
     what: str,

@@ -9,8 +9,6 @@
 data/classes.yml lists the fields that are read, with their kinds; ``typed_fields`` explains the kinds.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import cache
 from pathlib import Path

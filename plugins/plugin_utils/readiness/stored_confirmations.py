@@ -7,8 +7,6 @@ It is JSON, and no file of the inventory: there it would replace the site's own 
 Ansible would evaluate braces in its texts.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import replace

@@ -7,8 +7,6 @@
 A database is offline during a switchover. A database with a single copy is offline as long as its server is.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@
 
 """The expected effects of a plan on people: outages, and the work of the operator."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple, NotRequired, TypedDict
 

@@ -4,8 +4,6 @@
 
 """The folder of the change record. Its files are written as a whole, and errors are reported, never raised."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import fcntl
@@ -77,7 +75,7 @@ class RecordFolder:
         """Absolute path of the folder, or the given path if that cannot be found out."""
         try:
             return Path(self._given_path).expanduser().absolute()
-        except (OSError, RuntimeError):
+        except OSError, RuntimeError:
             # There is no home directory, or the working directory was deleted.
             return Path(self._given_path)
 
@@ -325,7 +323,7 @@ def read_with_trust(file: Path) -> tuple[dict[str, Any], bool]:
     try:
         content, is_trusted = atomic_files.read(file)
         parsed = limits.parse_json(decode(content))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return {}, False
     return (parsed, is_trusted) if isinstance(parsed, dict) and _has_valid_lists(parsed) else ({}, False)
 
@@ -410,7 +408,7 @@ def _unused_name(directory: Path, name: str, suffixes: Sequence[str], time: date
 def _time_or_default(text: Any, default: datetime) -> datetime:
     try:
         return parse_time(str(text)).astimezone(UTC)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return default
 
 

@@ -4,8 +4,6 @@
 
 """The operator's follow-up tasks, by the plan and the steps of a run: above all the full backups (KB 328839, G5)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ..formats.results import FollowUp

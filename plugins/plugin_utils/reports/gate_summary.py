@@ -4,8 +4,6 @@
 
 """The result of the preflight checks in a few words, for those who decide about a plan."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import inf
 

@@ -8,8 +8,6 @@ C4]. A run also removes older nodes from its possible owners, until it has updat
 lost its node may be on one that cannot run it, so its owner proves nothing unless it has mail there.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 

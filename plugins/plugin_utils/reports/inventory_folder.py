@@ -6,8 +6,6 @@
 The first one keeps the default folder, and each further one gets a folder in it. A file in each names its inventory.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from itertools import chain, count
@@ -64,5 +62,5 @@ def _read_sources(folder: Path) -> list[Path]:
     try:
         content, _is_trusted = atomic_files.read(folder / INVENTORY)
         return [Path(os.path.realpath(folder / line)) for line in content.decode().splitlines() if line]
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return []

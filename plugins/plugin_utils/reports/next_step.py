@@ -17,8 +17,6 @@ The next step does no more than the operator has asked for:
 * The timer's mail advises its service, which has no limit, and says so.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Write the next step as a sentence: for the record of a command, or for a job of AWX."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ..settings.statement_text import describe_vouching, unsigned

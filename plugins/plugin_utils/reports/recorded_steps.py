@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Make the steps and turns of a record. Only known keys of a result are used, so that nothing else gets into a file."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -7,8 +7,6 @@
 The texts on what it would take are in ``updates/rollback.py``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ..formats.checks import CheckResult

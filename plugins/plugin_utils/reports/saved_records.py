@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read a saved record. That of an earlier release gets today's form here, so that no other code knows the old ones."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -4,8 +4,6 @@
 
 """Removes secrets from files. This is the second line of defence, after the actions, which know and remove them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from typing import Any

@@ -8,8 +8,6 @@ A pool is out of service while all of its members are. That is an outage of Outl
 328839: A3). A single server is out of service while its Exchange services are stopped for the installer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 

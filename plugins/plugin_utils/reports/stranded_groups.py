@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find the groups without Exchange that a run leaves offline, because it has stopped their only possible owner."""
 
-from __future__ import annotations
-
 from ..formats.cluster import ClusterFacts
 from ..formats.cluster_resources import shows_stranded
 from ..formats.results import FollowUp

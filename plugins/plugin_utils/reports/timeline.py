@@ -4,8 +4,6 @@
 
 """The timeline of a change record, with the positions of all parts in SVG units. The template only draws them."""
 
-from __future__ import annotations
-
 from typing import NotRequired, TypedDict, final
 
 from ..formats import run_clock

@@ -4,8 +4,6 @@
 
 """Times. Files have them as ISO 8601 in UTC, so that they sort as text. People see them on the clock of the run."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Any
 
@@ -21,7 +19,7 @@ def timestamp_or_default(value: Any, default: str) -> str:
             return to_timestamp(datetime.fromtimestamp(value, UTC))
         if isinstance(value, str):
             return to_timestamp(parse_time(value))
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return default
     return default
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The confirmations that a run has missed, as its record shows them."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ..settings.statement_text import EXPIRING_CHECKS

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find the servers that a limit must not separate: up to Exchange 2003, a cluster or a pool is planned as a whole."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from ..formats.host import HostFacts

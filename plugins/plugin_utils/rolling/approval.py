@@ -9,8 +9,6 @@ other ones in the groups that it has begun with. So the plans themselves are com
 server. Units with which a run has begun may be planned again. Everything else has to be as it was approved.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from itertools import combinations
 

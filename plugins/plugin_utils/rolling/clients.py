@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The effect of a plan's order on clients and incoming mail. This changes neither the order nor the digests."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..dag.client_cover import after_return, client_outages, find_partners, merge_outages

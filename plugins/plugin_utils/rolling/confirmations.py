@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decide where a run asks for Setups that have left no proof. It never waits while it keeps mail offline."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from ..formats.cluster_resources import resources_of

@@ -7,8 +7,6 @@
 ``digest.cover_content`` adds it to the digests. Only names and hashes are kept, so that a plan shows no secret.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from .data_format import ContentRow, Plan

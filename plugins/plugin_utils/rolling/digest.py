@@ -11,8 +11,6 @@ There is one way to compute a digest. If it changes, raise ``PLANNER_VERSION``: 
 run with such an approval only finishes the servers that have begun (``run/plan_objections.py``).
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterable
@@ -116,7 +114,7 @@ def verified_digests(plan: Plan) -> set[str]:
         if "content" in plan:
             calculated = {digest[:HALF_DIGEST] + seal(plan["content"]) for digest in calculated}
         stated = {plan["scope_digest"], plan["digest"]}
-    except (KeyError, TypeError, AttributeError, IndexError):
+    except KeyError, TypeError, AttributeError, IndexError:
         return set()
     if calculated != stated or canonical(shown_values) != canonical(signed_values):
         return set()

@@ -10,8 +10,6 @@ one, these cover for each other, and are updated one after the other, too. Only 
 server without one may cover for any other.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ..formats.host import DirectoryServer, HostFacts, no_exchange

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A cluster at one point of the plan, with the versions that no single node can tell. No digest covers it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ..formats.forecast import Forecast

@@ -4,8 +4,6 @@
 
 """Checks that front-ends are updated before back-ends, even outside of the run (invariant 1; KB 328839: A2, A3)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from ..formats.estate import AbsentHost, Estate

@@ -4,8 +4,6 @@
 
 """The turn of a single host: its steps, and the format of a turn."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any, Unpack
 

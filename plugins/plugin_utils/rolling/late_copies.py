@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Let a rerun return its interrupted servers before it copies packages to others. No digest covers these steps."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ..formats.host import HostFacts

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which mail scanners run while an operator is awaited, and where mail flows without them. Up to Exchange 2003."""
 
-from __future__ import annotations
-
 from ..formats.host import HostFacts, Interfering
 from ..updates.procedures import procedure_of
 from ..updates.versions import is_modern

@@ -9,8 +9,6 @@ ends after its build has been verified. The server is done when its services are
 steps for members of a DAG.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 

@@ -9,8 +9,6 @@ them. So all of them are updated in parallel with the last servers. They do not 
 fails there, no server has to wait for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ..formats.host import DirectoryServer

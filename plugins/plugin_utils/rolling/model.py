@@ -8,8 +8,6 @@ Hosts, groups and clusters are immutable. The model that holds them is changed i
 ``Model.copy`` takes a snapshot.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Final, Literal, Protocol

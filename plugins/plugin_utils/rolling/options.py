@@ -4,8 +4,6 @@
 
 """Reads the fields of ``Options``, with messages for wrong values, and chooses those that a plan shows."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import Field, fields
 from typing import Any, get_type_hints

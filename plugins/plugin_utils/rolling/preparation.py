@@ -4,8 +4,6 @@
 
 """The first step of a plan, if Active Directory has to be prepared for a cumulative update."""
 
-from __future__ import annotations
-
 from ..formats.estate import Estate
 from ..updates.directory_requirements import (
     PendingPreparation,

@@ -4,8 +4,6 @@
 
 """Values that the roles need besides the steps. They follow from the plan, and are calculated once, as a part of it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 
 from ..formats.host import Exchange, HostFacts

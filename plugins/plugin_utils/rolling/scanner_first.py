@@ -9,8 +9,6 @@ that second failure stops the run. Since Exchange 2013, maintenance mode keeps m
 ``mailbox_server`` needs neither.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ..updates.procedures import PROCEDURES

@@ -7,8 +7,6 @@
 This concerns only ``plan``, ``verify`` and check mode. A run that changes something waits for the installer first.
 """
 
-from __future__ import annotations
-
 from ..dag.state import Dag
 from ..formats.estate import Estate
 from ..formats.host import no_exchange

@@ -9,8 +9,6 @@ the vendor's partners]. Servers that cover for each other are updated one at a t
 each site one Mailbox server always serves, whatever the load balancer is. No operator has to define a pool for that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import replace
 

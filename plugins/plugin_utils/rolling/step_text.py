@@ -7,8 +7,6 @@
 The text is written once, when the step is planned, so that plan, terminal and record agree.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from ..updates.procedures import ADDONS

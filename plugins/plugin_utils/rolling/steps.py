@@ -4,8 +4,6 @@
 
 """The closed list of steps (data/steps.yml), and the format of a step."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 from typing import Any, NotRequired, TypedDict, Unpack, get_args

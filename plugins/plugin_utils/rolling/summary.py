@@ -4,8 +4,6 @@
 
 """The summary of a plan: its updates and options, the outages of the users, and the final state."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from ..formats.results import FollowUp

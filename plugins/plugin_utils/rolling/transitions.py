@@ -7,8 +7,6 @@
 Only ``apply`` defines what a step leads to. The planner simulates with it, so a plan predicts exactly that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

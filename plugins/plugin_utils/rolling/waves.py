@@ -8,8 +8,6 @@ Client Access servers of Exchange 2013 come last. Members of a DAG share a wave 
 several of them to be updated at once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 
 from ..formats.rules import Name

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The servers that --limit excludes, and on whose state the run depends all the same."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from ..dag.state import BLOCKED

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check that Ansible works on enough hosts at a time for a plan."""
 
-from __future__ import annotations
-
 from ..rolling.data_format import Plan
 
 

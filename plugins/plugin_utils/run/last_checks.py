@@ -6,8 +6,6 @@
 A server that has a turn gets them there, and the planner puts that turn first. Any other gets them when the run starts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, Literal, TypedDict
 

@@ -7,8 +7,6 @@
 So two runs that would need the same server notice each other, whatever part of the inventory each of them is for.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from itertools import product
 

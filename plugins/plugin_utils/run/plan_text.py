@@ -7,8 +7,6 @@ The text is encoded, because AWX has Ansible evaluate texts again. That would tu
 ``reports/plan/saved_plans.py`` reads it.
 """
 
-from __future__ import annotations
-
 import json
 import zlib
 from base64 import b64encode

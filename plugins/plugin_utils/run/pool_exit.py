@@ -6,8 +6,6 @@
 Mail never waits for the confirmation of a Setup, so a member rejoins without one. No pool is emptied for such a report.
 """
 
-from __future__ import annotations
-
 from ..rolling.confirmations import is_unconfirmed
 from .pool_return import LEFT, UPDATED
 from .progress import ROTATION, Hosts

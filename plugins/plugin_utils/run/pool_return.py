@@ -6,8 +6,6 @@
 KB 328839 (A3) keeps a pool out so that users do not meet two versions. A pool that is unchanged has no such reason.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypedDict

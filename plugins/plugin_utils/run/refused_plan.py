@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decide what a run still does if it refuses its plan while servers are out of service."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from ..formats.host import HostFacts

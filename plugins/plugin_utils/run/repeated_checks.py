@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decide whether a run repeats its preflight checks after it has returned servers to service."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from ..formats.checks import CheckResult

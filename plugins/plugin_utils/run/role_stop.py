@@ -10,8 +10,6 @@ by ``tasks/run/end_other.yml``. A server that an earlier run has left out of ser
 is why ``start_run`` does it before the play.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TypedDict
 

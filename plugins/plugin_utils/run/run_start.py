@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decide what is due on a host between the plan and its update: locks, leftovers, pending hooks, preparations."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import TypedDict
 

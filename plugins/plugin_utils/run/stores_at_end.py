@@ -6,8 +6,6 @@
 The nodes of a cluster count as one server: a virtual server's update begins with that of the first node.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

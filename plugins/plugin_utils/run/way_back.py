@@ -4,8 +4,6 @@
 
 """Decide how a server with Exchange 2013 or later returns to service on any but its planned way."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import StrEnum

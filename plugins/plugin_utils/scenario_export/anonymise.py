@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An estate without real names, to be passed on. The same name always gets the same replacement."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ..gates import interfering

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The packages of the run, by name and size, for the share of the lab."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Settings of the inventory that the estate contains. Connections and secrets are left out."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

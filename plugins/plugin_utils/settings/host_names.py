@@ -7,8 +7,6 @@ People with write access to the directory may have none to the control node, whe
 in an inventory as a template.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A ``krb5.conf`` next to the inventory, with what Kerberos has to know of a forest besides ``/etc/krb5.conf``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping, Sequence
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An approval of a plan under a wrong name. Ansible would ignore it, and the run would carry out any plan."""
 
-from __future__ import annotations
-
 import re
 from difflib import SequenceMatcher
 from typing import Any

@@ -8,8 +8,6 @@ if it had no quotes: as a number, a date, or yes or no. Texts, above all passwor
 they were written, or from the environment, in which credentials of AWX pass them on as well.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress

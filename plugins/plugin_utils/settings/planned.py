@@ -10,8 +10,6 @@ plan's result has digests of its settings, and the role compares its own with th
 ``settings/table.py`` says which parts read it.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterable, Iterator, Mapping

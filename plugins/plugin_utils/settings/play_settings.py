@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check the setting that chooses the servers of a play. The keyword ``hosts`` sees no variable of the inventory."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 
 from .check import GivenVariable

@@ -7,8 +7,6 @@ An administrator of one server can write anything into its registry. That must c
 cmdlets logs on, nor which server the cmdlets change.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any, Final
 

@@ -6,8 +6,6 @@
 Its type, default and description are in the argument specs of the role exchange_roll.
 """
 
-from __future__ import annotations
-
 from enum import Enum, auto
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reasons why an inventory has no server for a group: Ansible skips unreadable files with only a warning."""
 
-from __future__ import annotations
-
 import os
 import re
 import stat

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The update for a name: its key in the catalogue, in any spelling, or the number of its KB article."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The maintenance window: times that recur, and the two moments that they mean for one run."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterator

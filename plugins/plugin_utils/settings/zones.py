@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Time zones as people write them: Europe/Berlin, Windows' W. Europe Standard Time, and abbreviations."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError, available_timezones
@@ -57,7 +55,7 @@ def load(name: str) -> ZoneInfo:
     """Return the time zone of a name such as ``Europe/Berlin``, in any case. Raises UnknownZone."""
     try:
         return ZoneInfo(name)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
+    except ZoneInfoNotFoundError, ValueError, OSError:
         available = {zone_name.casefold(): zone_name for zone_name in sorted(available_timezones())}
     if name.casefold() in available:
         return ZoneInfo(available[name.casefold()])

@@ -7,8 +7,6 @@
 The units of all sites name this module and its arguments, so neither may change.
 """
 
-from __future__ import annotations
-
 import getpass
 import json
 import os

@@ -7,8 +7,6 @@
 No line is wrapped or indented, because a phone wraps them to its own width, and a command must stay whole.
 """
 
-from __future__ import annotations
-
 from ..reports.data_format import ChangeRecord
 from ..reports.gate_summary import merge_hosts, summarise_gates
 from ..reports.last_lines.failure import REMEDY_LABEL, problem_lines

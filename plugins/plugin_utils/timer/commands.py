@@ -4,8 +4,6 @@
 
 """The commands in a run's mail. Each works after a fresh logon, in any folder."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Name the vault's password file in an ansible.cfg, and leave everything else in it as it is."""
 
-from __future__ import annotations
-
 import re
 
 _DEFAULTS = re.compile(rb"^[ \t]*\[defaults\][^\r\n]*(?P<newline>\r?\n|\Z)", re.MULTILINE)

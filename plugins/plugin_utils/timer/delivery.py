@@ -4,8 +4,6 @@
 
 """Send the timer's mails."""
 
-from __future__ import annotations
-
 import smtplib
 import socket
 import subprocess

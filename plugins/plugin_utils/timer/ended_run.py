@@ -4,8 +4,6 @@
 
 """A run of the timer's service that is over: everything that is known about it, and how it has ended."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from enum import Enum, auto

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Bring the files in the site's folder into a wanted state."""
 
-from __future__ import annotations
-
 import stat
 from collections.abc import Iterable
 from contextlib import suppress

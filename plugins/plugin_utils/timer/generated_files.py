@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tell the files that the playbook ``timer`` has written from those of the user, which it never replaces."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Keep the vault's password file out of Git."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess
@@ -30,5 +28,5 @@ def is_tracked(file: Path) -> bool:
     command = ["git", "--literal-pathspecs", "ls-files", "--error-unmatch", "--", file.name]
     try:
         return subprocess.run(command, cwd=file.parent, capture_output=True, timeout=30, check=False).returncode == 0
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return False

@@ -4,8 +4,6 @@
 
 """The settings of the timer's mail: who gets it, who sends it, and through which relay."""
 
-from __future__ import annotations
-
 import getpass
 import ipaddress
 import json

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lines in the mail of ``verify`` that say what each server has, and what "patched" means."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..reports.patches.patch_report import server_cells

@@ -7,8 +7,6 @@ The account of the runs can write to its folder, and must not become root by tha
 executes nothing there. It makes copies, and uses them only if they have the checksums that the playbook has calculated.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping, Sequence
 from hashlib import sha256

@@ -4,8 +4,6 @@
 
 """The systemd service that runs a playbook and mails its result."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Mapping, Sequence

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turn the answers to the playbook ``timer`` into settings as a run takes them. Each function raises Refused."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime
 from itertools import islice

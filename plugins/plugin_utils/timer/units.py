@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The units of systemd for one folder, and those that the control node already has."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import dataclass

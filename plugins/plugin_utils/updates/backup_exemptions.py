@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The databases of Exchange 2000 and 2003 that need no backup, neither before an update nor after it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ..formats.host import DirectoryStore, HostFacts

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Describe a security update that has broken off, in the same words for plan, verdict and modules."""
 
-from __future__ import annotations
-
 from ..formats.host import BrokenUpdate, Exchange, HostFacts, UnconfirmedSetup
 from ..formats.update import Update
 from ..wording.advice import RESTART_IF_ASKED

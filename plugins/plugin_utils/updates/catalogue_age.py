@@ -4,8 +4,6 @@
 
 """The age of the catalogue: whether Microsoft may have released a security update that it does not know."""
 
-from __future__ import annotations
-
 from calendar import TUESDAY
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta

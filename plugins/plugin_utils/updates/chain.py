@@ -4,8 +4,6 @@
 
 """The updates that a server still needs. Preflight checks, planner and roles all use this answer."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

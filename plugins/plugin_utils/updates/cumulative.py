@@ -8,8 +8,6 @@ Each is a complete version, with a setup that upgrades in place. Subscription Ed
 No other product can be upgraded to a newer one [V, Microsoft's posts on upgrading to Subscription Edition].
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ..formats.host import Exchange

@@ -9,8 +9,6 @@ copies them to the other domain controllers. If one controller shows a number, t
 until the others show it, too. Commands, places and rights: [V, Microsoft's document on preparing Active Directory].
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 

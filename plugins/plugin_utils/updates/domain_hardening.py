@@ -9,8 +9,6 @@ May 2022]. The command is Setup.exe of the installed Exchange, which the update 
 not do it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 

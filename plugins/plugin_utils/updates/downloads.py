@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Downloads for an update, with file name and address."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ..formats.update import Update

@@ -9,8 +9,6 @@ and as the virtual server that it currently owns. If it were planned as two comp
 other one counts as in service.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ..formats.estate import AbsentHost

@@ -8,8 +8,6 @@ ansible.windows#194, ansible/ansible#61381]. So the published build decides. Wit
 installed update does, except behind a WSUS, which may have approved an old update yesterday.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ..formats.host import HostFacts

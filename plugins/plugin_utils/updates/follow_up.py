@@ -4,8 +4,6 @@
 
 """The follow-up tasks of the updates in a plan, and newer updates. No digest covers them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 

@@ -6,8 +6,6 @@
 They only inform verdicts and preflight checks. The updates of a run, its steps and its digests never depend on them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date

@@ -7,8 +7,6 @@
 The list is in ``exchange/data/harmful_updates.yml``. A catalogue file can add to it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NotRequired, TypedDict
 

@@ -4,8 +4,6 @@
 
 """Where the installer of an old hotfix writes its log. Pure."""
 
-from __future__ import annotations
-
 import re
 
 from ..formats.update import Update

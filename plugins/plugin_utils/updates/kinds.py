@@ -8,8 +8,6 @@ Other code uses the properties of an update's kind (``kind_of``) and never its n
 implemented in ``exchange/installer``. Differences between products are in ``procedures.py``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Literal

@@ -6,8 +6,6 @@
 ``apply`` fails for them at its end, for the reasons for which ``verify`` would.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from ..formats.articles import Offer

@@ -4,8 +4,6 @@
 
 """Requirements and results of updates: whether a server has one, whether it can get it, and why not."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Final

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Why a run cannot read an installer's log at the path that a catalogue file gives. Pure."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ A security update is for one CU, and a new CU needs its own [V, Microsoft's "Why
 Builds of two CUs cannot be compared, so the months of their releases are.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from . import security

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The releases of the catalogue that a server lacks, whatever a run specifies, and how to get them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How an operator brings failed virtual servers online. The run that leaves them so and its rerun say the same."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

@@ -8,8 +8,6 @@ No setup upgrades such a server in place. It only gets a security update, if the
 the operator would assume that all servers are upgraded.
 """
 
-from __future__ import annotations
-
 from ..formats.host import Exchange
 from ..formats.states import ServerRole
 from .cumulative import has_update, products_after

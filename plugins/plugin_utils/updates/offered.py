@@ -7,8 +7,6 @@
 They are only named. Like all of Exchange's updates, they are installed from their package.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

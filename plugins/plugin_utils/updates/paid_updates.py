@@ -8,8 +8,6 @@ For Exchange 2016 and 2019, these are all updates since November 2025. The contr
 longer sold [V, Microsoft's posts on its Extended Security Updates]. Existing packages can still be installed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -4,8 +4,6 @@
 
 """Problems that prevent a plan, collected and reported at once, each with its remedy."""
 
-from __future__ import annotations
-
 from ..formats.host import HostFacts
 from ..formats.rules import Name
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The programs that run while an update is installed."""
 
-from __future__ import annotations
-
 from ..formats.update import Update
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The second installation of a security update on a server that has it, and the advice that leads to it."""
 
-from __future__ import annotations
-
 from ..formats.host import HostFacts
 from ..formats.update import Update
 from ..wording.advice import REINSTALL, Command, advise

@@ -7,8 +7,6 @@
 The texts for each kind of update are in ``kinds.py``, and additions for its product in ``procedures.py``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 

@@ -8,8 +8,6 @@ An update is identified by its build of four parts. The first three parts are th
 fourth grows with each security update (15.2.1748.55).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import Final

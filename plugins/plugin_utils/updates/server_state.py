@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The one state of a server: whether it is in service, and otherwise who or what holds it."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from ..formats.components import MAINTENANCE_REQUESTER, offline_requesters

@@ -6,8 +6,6 @@
 The argument ``ran`` is that list: service -> its start type before the update.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 

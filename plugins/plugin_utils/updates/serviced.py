@@ -7,8 +7,6 @@ Microsoft services the last two CUs [V, its "Exchange Server update FAQ"]. An ol
 looks up to date [V, blog.rmilne.ca/?p=46325].
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from ..formats.host import Exchange

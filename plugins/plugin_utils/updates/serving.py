@@ -6,8 +6,6 @@
 A service or a cluster that was not read has no fault.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 

@@ -9,8 +9,6 @@ timestamps have no zone, and may be in the regional format of an account. Theref
 used in calculations. Phrases and their order: [V, logs of real setups that Microsoft's support has published].
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field

@@ -4,8 +4,6 @@
 
 """Updates without a package, which are task files or a restart: whether a server needs one, and its KB articles."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from typing import Any, Final

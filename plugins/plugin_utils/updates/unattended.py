@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whether an update can be installed without an operator, and what has to be tried for that. Pure."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ..formats.checks import CheckResult

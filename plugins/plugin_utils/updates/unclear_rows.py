@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The servers for which Microsoft may have published an update in a row that cannot be understood."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ..formats.host import Exchange

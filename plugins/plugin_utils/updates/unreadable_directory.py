@@ -7,8 +7,6 @@
 Neither means that something is unprepared. Each function returns the problem and its remedy.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ..formats.directory import DirectoryFacts

@@ -4,8 +4,6 @@
 
 """The updates of a run: those that the operator has specified, their prerequisites, and the level that they lead to."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

@@ -7,8 +7,6 @@ The rescue, the checks before an outage and all advice ask ``usable_nodes``. Eac
 knows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from enum import Enum, auto

@@ -6,8 +6,6 @@
 The terminal, the pages, the metrics, the change record and the exit code of ``verify`` all come from ``judge``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Versions and builds as numbers, and the generation of Exchange that a build shows."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from ..formats.host import Exchange

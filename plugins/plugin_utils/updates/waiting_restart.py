@@ -7,8 +7,6 @@ Windows lists and dates such an update at once, and raises its build at the rest
 arkenoi/qubes-win-idd-driver]. So only the marks of a pending restart show that it still runs the old code.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ..formats.host import Exchange, HostFacts

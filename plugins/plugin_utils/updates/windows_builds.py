@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server's Windows, compared with the build that Microsoft has published for it."""
 
-from __future__ import annotations
-
 from ..formats.host import Exchange
 from .catalogue_age import last_patch_tuesday
 from .guide import WindowsBuild

@@ -6,8 +6,6 @@
 A call installs only what an earlier one has shown and ``Selection`` has chosen. Each result lists all offered updates.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any

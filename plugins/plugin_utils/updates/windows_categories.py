@@ -8,8 +8,6 @@ its documentation]. The French ones: [V, a public script for a French WSUS], exc
 that is missing here fails ``verify``, unless ``may_be_selected`` rules it out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 SECURITY = "Security Updates"

@@ -6,8 +6,6 @@
 Quotes for the shell are not enough: Ansible splits the argument of ``-e`` again, and evaluates it as a template.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Numbers with their nouns."""
 
-from __future__ import annotations
-
 
 def format_count(number: int, noun: str) -> str:
     """Return a number with its noun: ``1 server``, ``3 servers``."""

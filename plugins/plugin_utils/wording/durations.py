@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Durations and ages for people."""
 
-from __future__ import annotations
-
 
 def format_duration(seconds: float) -> str:
     """Return a duration for a report: ``45 s``, ``4 min 30 s``, ``2 h 05 min``."""

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The words for a failed cluster group. The run that leaves it so and the rerun that is refused use the same."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from .commands import windows_name

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lists of names within a sentence, and the ways to shorten a long one."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Words for locks that the preflight check and the run share."""
 
-from __future__ import annotations
-
 
 def describe_takeover(servers: str, user: str, since: str) -> str:
     """Return that a run replaces an obsolete lock."""

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Parts that several messages share."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 

@@ -7,8 +7,6 @@ An inventory may have a server by its computer name, its full name, an alias or 
 that a run has read tells which server an alias or an address is.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The warning of the plan and the modules for a command that upgrades no virtual server."""
 
-from __future__ import annotations
-
 UNUSED_UPGRADE_COMMAND = (
     "mailops_exchange_upgrade_command is set, but runs only with the method command. Otherwise a virtual server stays"
     " offline until an operator has upgraded it. Set mailops_exchange_upgrade_method: command, or remove the command."

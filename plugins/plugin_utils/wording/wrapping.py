@@ -4,8 +4,6 @@
 
 """Wraps lines for the terminal, but never within a word."""
 
-from __future__ import annotations
-
 import os
 import re
 import textwrap
@@ -27,7 +25,7 @@ def terminal_width() -> int:
         return 0
     try:
         return os.get_terminal_size(1).columns
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return 0
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A member leaves its availability group and returns unchanged."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

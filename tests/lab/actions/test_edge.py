@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An Edge Transport server stops accepting mail and resumes. A pause set by others is left alone."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

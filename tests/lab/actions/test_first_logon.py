@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """At most two hosts try a wrong password, whatever its account is used for."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

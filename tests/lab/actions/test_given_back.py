@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server is returned to service first. Then the services that are not running are reported."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Results tell what has happened to databases, even if the output of a cmdlet is late or lost."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The state file counts only while the server is as the run left it."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Set up AWX as its guide says, with the variables that the guide shows."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """AWX as code: the modules of awx.awx create what the role describes, and AWX can run the resulting jobs."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

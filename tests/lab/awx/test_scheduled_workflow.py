@@ -1,7 +1,5 @@
 """Three months by the scheduled workflow, with the guide's variables and an inventory that nobody touches."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """On random estates with inactive components, the plan's user impact is what the witness sees during the run."""
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 from typing import Any

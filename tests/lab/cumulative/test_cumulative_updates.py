@@ -6,8 +6,6 @@
 The runs are in this process. test_setup_breaks_off.py tests how a run continues after setup has failed halfway.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Active Directory is prepared once for a cumulative update, by the run or an operator (in this process)."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Custom settings that a cumulative update replaces are saved before, reported afterwards, and never restored."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

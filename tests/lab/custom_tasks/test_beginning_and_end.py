@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run has one beginning and one end, whatever a site's tasks and playbooks do around it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ordinary Ansible in each place for custom tasks: the run is refused, or ends in service with a true exit code."""
 
-from __future__ import annotations
-
 import json
 import socket
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Custom tasks that replace the step install_update are part of the run, and not somebody else's Setup."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

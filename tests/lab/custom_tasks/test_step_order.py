@@ -6,8 +6,6 @@
 Ansible merges the looped includes of a batch, in the order of the first host that names each of them.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site can carry out steps by custom task files (mailops_exchange_step_tasks)."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

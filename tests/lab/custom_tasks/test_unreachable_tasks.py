@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ansible itself rescues a host whose custom task was unreachable."""
 
-from __future__ import annotations
-
 import os
 import re
 import socket

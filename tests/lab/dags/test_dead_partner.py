@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A member dies with the active databases while the installer on the other one has stopped replication."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A member returns from its restart without its data disk, so its copies are failed and suspended."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, estate

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Several members of an availability group are updated in parallel in the fewest rounds, whichever is faster."""
 
-from __future__ import annotations
-
 import random
 from itertools import combinations
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whole runs on estates with the problems that administrators report from ordinary maintenance windows."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The members of an availability group are updated one after the other despite mishaps, and one is restarted alone."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A DAG whose only other copies are kept from automatic activation is updated if the operator agrees."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

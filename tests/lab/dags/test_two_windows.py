@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An availability group that is updated in two windows is in its initial state between them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

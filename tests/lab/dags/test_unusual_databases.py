@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Availability groups from practice: unused databases, forgotten ones, and names with special characters."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Updates of different estates lead to the same final state, without additional outages of virtual servers."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

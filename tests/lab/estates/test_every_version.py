@@ -6,8 +6,6 @@
 It is run in this process (see test_properties.py). As a whole rehearsal it is one of the examples of test_examples.py.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -6,8 +6,6 @@
 They are updated in this process (see test_properties.py), and by a rehearsal, which takes much longer.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

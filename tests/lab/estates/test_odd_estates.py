@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check mode, the run and the referee also agree on unusual, but legal estates."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -17,8 +17,6 @@ An estate and all that happens to it depend only on its number, which is the nam
 smallest estate that fails. ``--exchange 2000`` and the like select one version.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

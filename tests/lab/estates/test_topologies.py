@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ansible itself updates each topology of each generation of Exchange, over the wire, and check mode foresees it."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An update of Exchange 2013 or later uses nothing that only Exchange 5.5, 2000 and 2003 need."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import Any

@@ -4,8 +4,6 @@
 
 """Installing an update on a simulated host."""
 
-from __future__ import annotations
-
 import copy
 from functools import partial
 from typing import Any

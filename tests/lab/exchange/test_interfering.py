@@ -4,8 +4,6 @@
 
 """Services that interfere are stopped and restored exactly, wherever the run is interrupted."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Any

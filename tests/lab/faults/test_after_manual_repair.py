@@ -8,8 +8,6 @@ made to an estate that no run has touched. Both then have to pass the same prefl
 end in the same state.
 """
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A cumulative update that has failed is unfinished until its last role, also if Setup has left no watermark."""
 
-from __future__ import annotations
-
 from unittest.mock import patch
 
 import pytest

@@ -9,8 +9,6 @@ The run is killed, a connection is lost, a call is refused, or a server crashes.
 work after a crash, the run reports that.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

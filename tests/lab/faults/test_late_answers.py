@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """If a server answers too late, or a gateway gives up, the run completes the work and starts nothing twice."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -8,8 +8,6 @@ service. The run either succeeds, or is refused before it changes anything, or s
 can serve. Its messages are written for people.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from urllib.parse import quote
 

@@ -7,8 +7,6 @@ This is tested on a single server, and on a member of an availability group, who
 well.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """In any weather, a run ends as in calm weather: without additional steps or violations."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

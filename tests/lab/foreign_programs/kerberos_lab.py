@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Let the runs on a lab log on by Kerberos, with a real KDC, and cut the control node's network."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

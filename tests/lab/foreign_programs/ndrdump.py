@@ -7,8 +7,6 @@ It decodes a request, and encodes it again. It calculates lengths and counts by 
 where Samba would send another form. It does not judge values, such as an access mask.
 """
 
-from __future__ import annotations
-
 import re
 import subprocess
 from dataclasses import dataclass, replace

@@ -7,8 +7,6 @@ It writes only to a folder of the test, so it does not disturb the system's Samb
 helpers log their start to the system's log folder before they have read the configuration.
 """
 
-from __future__ import annotations
-
 import getpass
 import os
 import shutil

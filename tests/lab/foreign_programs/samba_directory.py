@@ -6,8 +6,6 @@
 It takes root, because its LDAP server always uses the ports of Active Directory.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import socket

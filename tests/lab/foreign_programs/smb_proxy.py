@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A proxy that changes the responses of an SMB server."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from contextlib import suppress

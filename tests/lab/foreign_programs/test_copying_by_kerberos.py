@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Packages are copied to a host without NTLM, by tickets of an MIT KDC for a real Samba."""
 
-from __future__ import annotations
-
 import getpass
 from collections.abc import Iterator
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tickets of a real MIT KDC give access to Exchange's remote shell and to a host's WinRM service."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from collections.abc import Iterator

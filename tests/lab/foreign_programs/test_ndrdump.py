@@ -6,8 +6,6 @@
 If you add a call to the channel, let ``send_every_kind`` send it.
 """
 
-from __future__ import annotations
-
 import ast
 import shutil
 import struct

@@ -6,8 +6,6 @@
 Features that Samba lacks (starting the host's services, processes, performance data) are tested elsewhere.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import socket

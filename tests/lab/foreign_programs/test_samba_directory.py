@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The collection reads a real domain controller, Samba's, with accounts that may read everything, half or nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Packages are copied to modern Windows by SMB 2 and 3. A real Samba without older protocols takes its place."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

@@ -6,8 +6,6 @@
 Both servers have the same entries, so the collection and each client must read the same from both.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import os

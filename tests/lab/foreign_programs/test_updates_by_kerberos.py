@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whole updates with a real KDC: lost connections, a changed password, and tickets that end."""
 
-from __future__ import annotations
-
 import time
 from datetime import UTC, datetime, timedelta
 

@@ -6,8 +6,6 @@
 Before version 10, Wine parsed lines differently. It lacks AutoRun and the effects of delayed expansion on carets.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """While mailops_exchange_rehearsal is true, nothing of the collection changes a server."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After a failed move no further one begins."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

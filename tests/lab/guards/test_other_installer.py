@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Somebody else's installer is waited for, and a program that only looks like one keeps no server out of service."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

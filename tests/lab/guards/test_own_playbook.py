@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """In a user's playbook, the modules refuse what costs a DAG its quorum or a database its last copy, and no more."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The referee reports each act that the guards prevent, if a playbook goes around them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """No playbook of the collection restarts a server that serves users, and every other server gets its restart."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

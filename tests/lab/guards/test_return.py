@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server whose installation has broken off is not returned to service in silence, and is never patched."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

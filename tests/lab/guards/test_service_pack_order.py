@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """In a user's own tasks, the modules keep the order of service packs that KB 328839 gives."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

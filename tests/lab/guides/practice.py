@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Type commands into the shell of `make practice`."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

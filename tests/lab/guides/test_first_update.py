@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The commands of docs/first-update.md for five servers: how much they print, and how each of them ends."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

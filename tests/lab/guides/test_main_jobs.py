@@ -6,8 +6,6 @@
 It downloads, so only the release check runs it. Each test leaves what the user has seen in ``terminal.txt``.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

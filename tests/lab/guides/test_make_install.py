@@ -6,8 +6,6 @@
 It downloads, so only the release check runs it.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

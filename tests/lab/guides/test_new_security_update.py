@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The main job, as a user does it: begin, download an update that the collection does not know, apply, verify."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A reader can follow "Your first update" and "Every month" on the lab, and the README's demonstrations end well."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

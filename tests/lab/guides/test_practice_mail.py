@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The mail test of "Your first update" works in the shell of `make practice`."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

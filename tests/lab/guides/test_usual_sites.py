@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The estates of lab/estates/sites, from `begin` to `verify`. Only the first `ready` is refused."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A service of a third party stops with the service of Exchange that it depends on."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

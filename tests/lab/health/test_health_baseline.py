@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After an update, a server's earlier health is known even if something changed before the installer started."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

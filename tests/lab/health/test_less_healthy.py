@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """If an update makes a server less healthy, the next server waits, unless the operator wants to continue."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

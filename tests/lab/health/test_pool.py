@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server that its update has broken stays out of its load balancer's pool, unless that would be worse."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

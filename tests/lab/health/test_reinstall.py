@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook reinstall installs the same security update again, by the whole procedure."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 from typing import Any

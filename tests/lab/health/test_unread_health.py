@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a health check could read before an update, and cannot read after it, has not passed."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The doctor's checks on each Windows do not miss programs that a version never had."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

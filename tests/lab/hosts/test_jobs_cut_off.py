@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A detached job runs exactly once, wherever the run that started it is interrupted."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 from xml.etree.ElementTree import Element

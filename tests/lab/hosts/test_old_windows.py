@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The conformance tests that also hold for Windows 2000 and Server 2003, which have other channels and programs."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Modern Windows over the wire: what is read by WMI, and what happens without it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import partial

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The first command of a new user works with only a domain controller, an account and its password."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

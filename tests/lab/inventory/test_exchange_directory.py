@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The inventory plugin exchange_directory, run by ansible-inventory against the lab's directory."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -6,8 +6,6 @@
 Real are Ansible's connections, both collections, the KDC and PowerShell 7. What needs Windows itself cannot run here.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

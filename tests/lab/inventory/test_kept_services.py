@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A name in mailops_exchange_keep_services that no server has."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lab's inventory has lines that a site may lack. Without any one of them, no rule is broken in silence."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

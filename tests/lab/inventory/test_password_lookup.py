@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A password comes from a secret store, for which the lookup ``pipe`` stands."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A web proxy in the control node's environment: windows-updates goes past it, and the doctor names it."""
 
-from __future__ import annotations
-
 import os
 import threading
 from http.client import HTTPConnection

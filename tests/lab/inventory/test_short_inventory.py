@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An inventory can be a few lines that read the directory, and hosts can have different accounts."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The question of apply, on a pseudo-terminal: when it comes, and what each answer does."""
 
-from __future__ import annotations
-
 import json
 import os
 from contextlib import contextmanager

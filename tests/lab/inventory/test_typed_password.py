@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run also works if the password is typed or comes from a Machine credential of AWX, and is in no variable."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An inventory that has its servers by IP address, or by alias, gets what one with computer names gets."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A dead run has left the only server in maintenance mode. The rerun takes over, or says how to."""
 
-from __future__ import annotations
-
 import json
 import re
 import uuid

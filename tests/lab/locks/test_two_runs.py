@@ -7,8 +7,6 @@ The number of an example determines everything: the order of tasks, the estate, 
 the second one, and whether the first one is killed.
 """
 
-from __future__ import annotations
-
 import json
 import random
 from collections.abc import Callable

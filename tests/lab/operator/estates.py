@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The smallest estates in which an operator runs Setup. Setup asks for a restart wherever a real one can."""
 
-from __future__ import annotations
-
 from typing import Any
 
 Estate = dict[str, Any]

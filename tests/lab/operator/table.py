@@ -7,8 +7,6 @@
 the next run finds what he has left.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a call, a report or a mark means for a later run, and an update that comes between the plan and its turn."""
 
-from __future__ import annotations
-
 import copy
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A node of a cluster with Exchange 2003 dies during the update, and does not come back."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run ends right whatever its operator does: the advice leads to an end, and `done` is true."""
 
-from __future__ import annotations
-
 import copy
 import re
 from pathlib import Path

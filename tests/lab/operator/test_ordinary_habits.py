@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ordinary situations in which the rules for a Setup must not cost a stop, a further Setup or a restart."""
 
-from __future__ import annotations
-
 import copy
 from pathlib import Path
 from typing import Any

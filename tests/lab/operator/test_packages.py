@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The package to which a prompt sends the operator is on the server, and is the one of the catalogue."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

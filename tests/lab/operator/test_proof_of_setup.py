@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Up to Exchange 2003, a new version only shows that Setup has run. Mail returns, and the run waits for a proof."""
 
-from __future__ import annotations
-
 import copy
 import json
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a restart at a prompt costs the users, and what the prompt and the record say of it."""
 
-from __future__ import annotations
-
 import copy
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A failed Setup of Exchange 2000 or 2003 has left its services stopped. No run starts them, or advises that."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A maintenance window with an operator: what he types, the advice that he follows, and the lab's truth."""
 
-from __future__ import annotations
-
 import copy
 import re
 from collections.abc import Callable, Iterator

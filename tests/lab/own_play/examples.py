@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The examples of the public modules, each with an estate. A comment in the first column begins an example."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from importlib import import_module

@@ -6,8 +6,6 @@
 The real actions are called without a playbook. The lab is arranged anew only after a task has changed it.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil

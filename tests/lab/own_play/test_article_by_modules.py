@@ -6,8 +6,6 @@
 There is no role, plan, callback or operator. Only addresses, passwords and the hash come from the lab.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A user's task assumes in check mode what an earlier task can establish, and names that task's module for real."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

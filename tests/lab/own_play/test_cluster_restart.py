@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """``host_restart`` leaves a node for the virtual servers of an Exchange 2003 cluster, and refuses nothing else."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site's copy of a topology's role is refused, because the original would run in its place."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

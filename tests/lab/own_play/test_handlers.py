@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The handlers of a user's play run after its tasks, unless a hook may have notified one."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

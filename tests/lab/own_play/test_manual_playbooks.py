@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The manual's playbooks for a DAG and for an Exchange 2003 cluster work as they stand there."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -7,8 +7,6 @@ With one value written in another way, a task does what the example does, or wha
 refused before any change. What it returns is documented, and what it changes has a diff.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import traceback

@@ -6,8 +6,6 @@
 Each has a lab of its own, and only a site's own values are replaced.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Without a plan, the modules of KB 328839 guard themselves, and let the ordinary case beside each guard pass."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import UPGRADE

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A failed run ends alike, whether the plays of apply end it, or one server in a user's play."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from pathlib import Path

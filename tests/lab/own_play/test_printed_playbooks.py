@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbooks of the README, the manual and the roles' pages pass ansible-lint, also with its strictest profile."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

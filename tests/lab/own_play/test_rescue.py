@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The role of a topology fails like any other, after it has ended the run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

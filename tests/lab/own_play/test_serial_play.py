@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A user's play with the role of a topology, between the playbooks start_run and finish_run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A setting beside the play with a topology's role counts, or the run is refused before a server leaves service."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

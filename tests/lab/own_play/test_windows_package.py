@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A custom playbook installs an update of Windows on Server 2019, from its package to the restart."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

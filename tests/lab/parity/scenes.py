@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How the situations are played. Those that do not disturb each other share a scene, and so its runs."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 from typing import Any

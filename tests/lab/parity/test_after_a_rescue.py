@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A rerun after a failed Setup compares the stores with the time before the first attempt."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

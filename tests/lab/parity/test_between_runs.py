@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An administrator acts between two runs. tests/unit/updates/test_between_runs.py has the whole table."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After a hotfix, a virtual server can return to the old node. The failure on the updated one still counts."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Stores and virtual servers up to Exchange 2003 that lose their mail outside of their own update."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

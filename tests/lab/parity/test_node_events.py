@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A node is not judged by the events that its cluster has copied from another node."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

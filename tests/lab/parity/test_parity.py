@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every ordinary situation ends well on every topology, as the lab's state shows."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

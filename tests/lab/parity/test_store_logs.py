@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whole runs on Exchange 2000 and 2003, whose Application log is full, has no event 1221, or shows a store's error."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Stores of Exchange 2003 that fail at the failback, without proof of their past, or with a sparser log."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

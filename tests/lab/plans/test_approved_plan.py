@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The databases of a group are moved home as soon as it is complete, and only the approved plan is carried out."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check mode shows the steps of the run and changes nothing, and a second run has nothing to do."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan expects the short drain where the role has it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -7,8 +7,6 @@ All clusters with up to three nodes and three virtual servers are tested. The ou
 plan (``walked``), not read from its own numbers. Four nodes take longer: ``tests/lab/up_to_2003/test_four_nodes.py``.
 """
 
-from __future__ import annotations
-
 import random
 from itertools import islice
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """With --limit or --forks, a run is refused with the reason if it would break the order, and works otherwise."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

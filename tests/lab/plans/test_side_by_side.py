@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turns of several servers run in parallel, and the waits of one take no time from another."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import rehearse, two_nodes

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A rerun whose steps are not approved finishes the cluster node that has begun, and begins nothing else."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

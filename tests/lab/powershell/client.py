@@ -7,8 +7,6 @@ On Linux, PowerShell has no WS-Management. Therefore it writes to a named pipe, 
 forwards the messages.
 """
 
-from __future__ import annotations
-
 import base64
 import os
 import shutil

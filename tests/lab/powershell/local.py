@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run the script of the local shell with a real PowerShell. A folder of this machine is the server."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The client for Exchange's cmdlets works with a real PowerShell instead of the lab's own model of one."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import threading

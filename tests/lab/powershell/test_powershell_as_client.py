@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A real PowerShell can use the lab's Exchange endpoint like an administrator."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

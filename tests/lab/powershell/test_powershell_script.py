@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The script of the local shell refuses, fails and ends as it should. Its cmdlets are in ``test_powershell.py``."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A backup that is running when the maintenance window opens, and certificates that have expired before it."""
 
-from __future__ import annotations
-
 import time
 
 import pytest

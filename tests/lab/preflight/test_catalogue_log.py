@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site's key log works in a whole run, or is refused before any change."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbooks doctor and ready say what keeps a server from its mail test, and send nothing."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

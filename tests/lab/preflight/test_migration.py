@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers that a migration has left behind: parked, without the paid updates, or removed from their DAG."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook ready fails until everything is ready, and the command that it prints stores a confirmation."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from datetime import UTC, datetime, timedelta

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Normal features of servers in use block no update, and are reported in suitable words."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Typical estates of Exchange 2000 and 5.5 pass all gates without preparation, in every language."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Verdicts and acts do not depend on the letter case of requesters, servers, databases, services and groups."""
 
-from __future__ import annotations
-
 import json
 import re
 from functools import cache

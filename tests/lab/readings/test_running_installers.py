@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Installations by Windows Installer: the preflight check and the guards see the same ones."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A guard whose reading fails refuses, or says what it has not checked. It keeps no server out of service for that."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

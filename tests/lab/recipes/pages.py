@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read a recipe of the manual, and run its commands on a bench."""
 
-from __future__ import annotations
-
 import re
 import shlex
 

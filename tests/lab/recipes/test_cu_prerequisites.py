@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The files and commands of docs/cu-prerequisites.md prepare a DAG for a cumulative update."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 from typing import Any

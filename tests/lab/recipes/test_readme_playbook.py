@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The README's playbook and its example's commands update the cluster of KB 328839, also after a failed Setup."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

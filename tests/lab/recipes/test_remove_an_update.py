@@ -6,8 +6,6 @@
 The lab has no uninstaller, so the test itself leaves the server as Microsoft's commands are assumed to leave it.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -8,8 +8,6 @@ changes the lab's server. Results follow the modules' documentation. No installe
 and each asks for a restart.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import PureWindowsPath

@@ -6,8 +6,6 @@
 A new capture only has to be copied to that folder.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import stat

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A rehearsal reaches only its own lab. A second lab stands in for the site's real servers."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

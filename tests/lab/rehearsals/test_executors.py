@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ansible in this process and its imitation both run the playbooks like ansible-playbook."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every address that a run dials in the lab is one of the lab's own loopback addresses."""
 
-from __future__ import annotations
-
 import socket
 from pathlib import Path
 from typing import Any

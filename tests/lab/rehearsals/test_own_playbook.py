@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A playbook of the user is rehearsed by the real ansible-playbook, in place of apply."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

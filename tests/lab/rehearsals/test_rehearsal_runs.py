@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Rehearsals with a stand-in for ansible-playbook: exit status, kill and restart, files, and Ctrl-C."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

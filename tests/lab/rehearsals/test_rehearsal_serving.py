@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lab's command line can serve in the foreground or detached, stop a lab, and check an estate."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site with the real callback, and an action that returns its own arguments."""
 
-from __future__ import annotations
-
 import json
 import os
 import sys

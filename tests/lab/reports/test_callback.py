@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The callback works in real runs of ansible-playbook, with an action that returns its own arguments."""
 
-from __future__ import annotations
-
 import json
 import signal
 import socket

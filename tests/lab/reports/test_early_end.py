@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After Ctrl-C the last lines reach the terminal, once, whatever becomes of the output and of Ansible."""
 
-from __future__ import annotations
-
 import os
 import signal
 from pathlib import Path

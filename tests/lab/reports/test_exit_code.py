@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exit code 0 of apply and verify means that every server has what was specified, whatever the date."""
 
-from __future__ import annotations
-
 from datetime import date
 from pathlib import Path
 from typing import Any

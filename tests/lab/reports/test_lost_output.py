@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """ansible-playbook ends when its output can no longer be written, and one rerun finishes the update."""
 
-from __future__ import annotations
-
 import json
 import os
 import resource

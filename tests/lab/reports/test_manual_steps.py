@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whole runs with an operator: their confirmation, headings and prompts, and the downtime in their records."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

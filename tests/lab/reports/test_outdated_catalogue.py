@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The word "patched" stays true half a year after the release, and while Windows waits for a restart."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

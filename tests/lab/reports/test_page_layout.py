@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The three pages in a browser, for servers with full names."""
 
-from __future__ import annotations
-
 import html
 import json
 import os

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A change that is killed at random calls ends with the record of one that was not, or says what it does not know."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from functools import cache

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The commands of a first update do not repeat themselves on the terminal."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A record with two reasons for doubt about one server. ``bench`` compares its outages with the witness."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

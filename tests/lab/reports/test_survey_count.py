@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A survey reads the facts of all servers, so the number of surveys must not grow with the servers."""
 
-from __future__ import annotations
-
 import cProfile
 from pathlib import Path
 

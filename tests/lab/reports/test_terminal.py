@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The terminal output for operators, in real runs of ansible-playbook with an action that returns its own arguments."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The record of a run with a fault agrees with what users had. ``bench`` also compares each length with the witness."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

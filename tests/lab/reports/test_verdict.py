@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Success means patched: every output of verify shows the same verdict, and the lab confirms it."""
 
-from __future__ import annotations
-
 import json
 import random
 import re

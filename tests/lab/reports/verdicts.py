@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Estates for the playbook verify, and what its report says about them."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 
 NEWEST = "exchange-newest-su"

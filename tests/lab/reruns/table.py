@@ -6,8 +6,6 @@
 A step for which the lab has no fault gets a failing task of the site.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An operator runs Setup, a tool upgrades the virtual server, and the setup account cannot run its job."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

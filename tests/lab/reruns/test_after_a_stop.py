@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run that has stopped is started again, and keeps the promises of its message without work on the server."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

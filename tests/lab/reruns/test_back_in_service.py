@@ -7,8 +7,6 @@ Each way runs for every change. The release check adds the further causes that l
 test_silent_server.py has those for a rerun that cannot read another server.
 """
 
-from __future__ import annotations
-
 import socket
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site's own tasks for verify_host: what their saved result means to a rerun, to verify, and beside --limit."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nothing interrupts a store that upgrades its databases after a Setup that no run has asked for."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

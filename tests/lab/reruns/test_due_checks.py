@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks that a run has left: the ways past them, --limit, an approval, and when nothing is due."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """This release completes a run that an earlier one has started, with a file for each note."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """While a fault lasts, no rerun updates a further server or is done. After the cure, one rerun finishes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import get_args
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After an interrupted pilot, a run for all servers returns the pilot before it copies packages to the others."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What an unfinished installation and a failed mail test mean to the next stage of an update."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

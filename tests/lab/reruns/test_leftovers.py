@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The leftovers of a killed or failed run mislead neither the operator nor the next run."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

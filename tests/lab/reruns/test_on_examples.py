@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Three rows of the table of lasting faults, with ansible-playbook on the shipped examples."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Custom tasks make a restart that a killed run has left, and end with the original step."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

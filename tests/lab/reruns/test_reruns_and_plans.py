@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A rerun restores service whatever it waits for or cannot reach, and a plan disturbs no run that is at work."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

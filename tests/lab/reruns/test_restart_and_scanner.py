@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server comes back restarted and with its mail scanner, whatever update has left it, and however long ago."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A rerun that returns a DAG member to service is not refused for the faults that the return has cured."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.support.estates.damaged import UPDATED, problems
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The table in docs/development/server-files.md has the files that whole runs write on the servers, and no others."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra

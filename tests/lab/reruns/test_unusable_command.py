@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An upgrade command that cannot run costs no mail: neither in a first run, nor in the rerun of an interrupted one."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

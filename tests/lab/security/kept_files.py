@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read which files a run has left on a server."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ansible_collections.mailops.exchange.lab.windows.files import Files

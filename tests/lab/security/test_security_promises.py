@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each playbook does no more on a server than docs/security.md says."""
 
-from __future__ import annotations
-
 import re
 import socket
 from base64 import b64encode

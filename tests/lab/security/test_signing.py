@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """SMB 1 is signed by default. A server that cannot sign is refused before any change, with a way past that works."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

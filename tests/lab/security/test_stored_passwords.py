@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After a setup, no scheduled task has the password of the setup account, however the run has ended."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After a failure in a load-balanced set, the next run restores everything (in this process, which is fast)."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Two Edge Transport servers and a Mailbox server are updated in parallel. Only real runs show which one waits."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, rehearse

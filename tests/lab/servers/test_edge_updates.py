@@ -6,8 +6,6 @@
 ``test_examples.py`` covers check mode and a whole run with other servers (estate edge), and ``test_faults.py`` kills.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

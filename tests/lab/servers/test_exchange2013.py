@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange 2013 with separate Client Access servers, and with real task files for their balancer."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers without remote PowerShell are updated as all others, by their own Exchange Management Shell."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Single Mailbox servers get their security update, and return to service even if the installer fails halfway."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

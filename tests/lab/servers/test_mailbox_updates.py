@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Single Mailbox servers, run in this process: check mode equals the run, and Windows updates are installed, too."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -6,8 +6,6 @@
 ``test_examples.py`` covers check mode with the estate management_tools.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete

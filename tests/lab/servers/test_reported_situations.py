@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Situations that administrators of modern servers have met end as expected, and no server is left out."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lab's journal shows the order of requests to servers without WinRM during their turn."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

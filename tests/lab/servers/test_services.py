@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Stopped services are restored, the connector gets its own setup, and a backup stays due until it was taken."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Updates through a shell of Exchange 2013, which does not name the requesters of a component's state."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

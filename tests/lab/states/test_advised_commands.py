@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each advised command is accepted, changes no server that it has not announced, and brings the end nearer."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -7,8 +7,6 @@ The table of states arranges the states that the collection knows. These tests c
 killed or fails at any call.
 """
 
-from __future__ import annotations
-
 import random
 from functools import partial
 from pathlib import Path

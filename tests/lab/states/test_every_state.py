@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every state against every command. Whoever does what the last lines say gets the server back."""
 
-from __future__ import annotations
-
 import re
 from itertools import product
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run reports what no run has stopped, with its command, and leaves it alone. Only disabled services fail a run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The next run names what a run has stopped, paused or blocked, and returns it before it waits for its window."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers whose components Setup, or somebody else, has taken offline."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

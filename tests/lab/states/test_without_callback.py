@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Without the callback, the last task of ansible-playbook gives the result and the next step."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

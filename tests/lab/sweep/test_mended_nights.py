@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nights of the sweep that once went wrong, and the ordinary ones beside them."""
 
-from __future__ import annotations
-
 from itertools import takewhile
 from pathlib import Path
 

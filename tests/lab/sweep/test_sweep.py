@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The sweep plays real nights: alike in a fork and alone, and with each part of its operator."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

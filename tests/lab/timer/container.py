@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A real systemd in a container, which has this machine's programs and network, and an ordinary account."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import secrets

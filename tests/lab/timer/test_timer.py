@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The generated units as systemd reads them. ``test_timer_systemd.py`` runs them, and ``make year`` their commands."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

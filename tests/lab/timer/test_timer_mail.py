@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The generated service runs real playbooks, and its mail says how each has ended."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook ``timer`` in a site's folder, with a real SMTP server. Ansible itself tells which values count."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

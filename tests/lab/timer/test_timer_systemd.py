@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The timer under a real systemd, with a real SMTP server: from the first mail to the removal, and the old units."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

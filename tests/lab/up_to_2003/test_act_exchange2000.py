@@ -4,8 +4,6 @@
 
 """Virtual servers of Exchange 2000 upgrade themselves when they come online on an updated node."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

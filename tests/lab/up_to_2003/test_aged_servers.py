@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whole runs over RPC on servers of many years."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

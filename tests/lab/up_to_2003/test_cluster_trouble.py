@@ -6,8 +6,6 @@
 The real playbooks and roles run in this process (``bench``), without a network.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hosts whose registry makes cmd.exe run a command before each line, and treat ``!`` as the mark of a variable."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

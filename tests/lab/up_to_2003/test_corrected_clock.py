@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server's clock is corrected during an update over RPC, as after the pause of a virtual machine."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK

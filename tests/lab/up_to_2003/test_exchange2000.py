@@ -7,8 +7,6 @@ Except for one rehearsal with Ansible, the real playbooks and roles run in this 
 wire, because these servers are reached by SMB and RPC.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path

@@ -7,8 +7,6 @@ One test is a whole rehearsal. The others run the same playbook, roles and actio
 test_properties.py). Before each run, check mode must show its steps and send no change.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One resource of a virtual server fails. Mail stays where it can, and the last lines lead to the end."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -8,8 +8,6 @@ from which plans are made (``routes``) are tested for up to four virtual servers
 ``make least-outages`` compares all plans.
 """
 
-from __future__ import annotations
-
 from itertools import islice
 
 import pytest

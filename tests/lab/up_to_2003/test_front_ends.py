@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The members of a load-balanced set leave it, are updated in parallel and rejoin it, also if one of them fails."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The hook before_installation, before an operator installs a service pack of Exchange 5.5."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The run reads a domain controller that shows the upgrade of a virtual server late."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The owner of the offline group is lost during a hotfix of Exchange 5.5. Its disks stay if an installer may run."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

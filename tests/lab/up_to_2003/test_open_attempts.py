@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What runs make of an open attempt, and of the mail scanner while an operator is awaited."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

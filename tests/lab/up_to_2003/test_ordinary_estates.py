@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Estates that are unlike the lab's usual ones, and need neither a confirmation nor an override."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whole runs in which the lab contradicts a belief about old servers that has no source. No server may stay out."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whole runs with a hotfix that is not built in, whose entry has only its package."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

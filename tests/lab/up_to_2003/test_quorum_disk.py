@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The disk of a virtual server also holds the quorum."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.tests.support.estates.larger_clusters import UPDATES, cluster_of

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a run on Exchange 2003 or earlier does not do, it says."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, NT4
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import calm_bench
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An operator who needs pcAnywhere, and a server that is lost while he is awaited."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

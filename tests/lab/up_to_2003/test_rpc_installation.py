@@ -6,8 +6,6 @@
 The installation and the end of its job are called directly, as a turn does.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest
@@ -43,7 +41,7 @@ def test_one_installation_and_nothing_behind_it(tmp_path: Path, kind: str, lost:
                 try:
                     with place.session() as session:
                         first_result = place.install(session)
-                except (Cut, Unreachable, ConnectionLost):
+                except Cut, Unreachable, ConnectionLost:
                     first_result = None
 
             if first_result is None:

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The mail scanner that runs until the operator is there is off for each installer, and returns afterwards."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whole runs with services and commands as a site writes them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

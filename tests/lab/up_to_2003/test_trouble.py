@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After a failure nothing new is started, mail is restored where possible, and the next run continues."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

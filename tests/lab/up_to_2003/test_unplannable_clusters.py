@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """``ready`` names why a cluster cannot be planned, together with the problems of other servers."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import yaml

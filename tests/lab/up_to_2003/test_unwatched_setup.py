@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A kill or a timeout during Setup, and then the rerun, ends as the watched run does."""
 
-from __future__ import annotations
-
 from itertools import product
 from pathlib import Path
 from typing import Any

@@ -7,8 +7,6 @@ They follow the recordings in tests/unit/test_data/win_updates of ansible.window
 real action plugin reads them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Windows updates get through the troubles of ordinary months, with the real action plugin of ansible.windows."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run that succeeds leaves no update and no pending restart without naming it, whatever Windows Update does."""
 
-from __future__ import annotations
-
 import json
 import random
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An operator who follows the advice after a kill, to the end of the night."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, interrupt
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reruns on Exchange 2003 and earlier, when a server is no longer as the failed run has saved it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Row

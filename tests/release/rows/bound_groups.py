@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Clusters with a group that may run on one node only, or on none, or whose possible owners cannot be read."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench

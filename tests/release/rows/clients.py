@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server that is the last one for a client protocol: only a fault of its partner keeps it in service."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row

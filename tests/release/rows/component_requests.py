@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Requests for components that a site keeps, or that Setup has left. Only an offline Edge server is refused for one."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.release.comparison import USUAL, Command, Row

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Partners that serve nothing, readings that fail, and the ordinary sites beside them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A DAG with a member that is declared dead, and has no active database."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import dag
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import wait

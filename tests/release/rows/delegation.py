@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A play on the control node delegates its tasks to a server."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import yaml

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server whose Exchange is switched off, and the ordinary cases beside it."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SU
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The example estates, without those that only show a failed preflight check."""
 
-from __future__ import annotations
-
 import yaml
 
 from ansible_collections.mailops.exchange.tests.release.comparison import Row

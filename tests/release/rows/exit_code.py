@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers that lack what was specified, and ordinary sites that only resemble them."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Intended, Row
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SINGLE, SU, install_by_hand
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import wait

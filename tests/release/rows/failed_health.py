@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reruns after an update has broken Outlook on the web on one server."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 

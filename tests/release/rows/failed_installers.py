@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ordinary cases beside the rule that an exit code proves no rollback of a security update."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SINGLE, install_by_hand, interrupt
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench

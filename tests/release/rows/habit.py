@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ordinary habits of a site, which a new refusal or alarm must not punish."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.lab.exchange.security_updates import SecurityUpdate

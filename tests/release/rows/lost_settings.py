@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Settings that Ansible does not pass on, next to an importing playbook or outside an inventory's vars."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The mail test that needs no setting, and the refusal of a wrong address."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Intended, Row
 
 SERVER = {"update": "exchange2003-kb912442", "bare_line_feeds": True, "hosts": {"mbx1": {"service_pack": 2}}}

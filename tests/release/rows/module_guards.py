@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The ordinary cases beside the guards of the modules of KB 328839, and of a pool with Exchange 2000."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 

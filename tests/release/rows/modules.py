@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Modules alone in a user's play."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Settings beside a user's play with the role of a topology."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

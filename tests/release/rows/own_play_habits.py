@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Habits in a user's play that the role must leave alone."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run for the other servers, after the mail test of a pilot has failed."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ordinary cases beside the rule that a Setup up to Exchange 2003 needs a proof, and the one that it is for."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Intended, Row

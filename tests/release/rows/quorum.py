@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Majority Node Sets, which have to keep their majority while one node is updated."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import USUAL, Intended, Row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench

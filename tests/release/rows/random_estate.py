@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Random estates: four with Exchange 2016 or later, one with several versions, and five with a single older one."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import Row
 from ansible_collections.mailops.exchange.tests.support.estates.random_versions import case
 

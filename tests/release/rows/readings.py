@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Installers of Windows Installer, and the doctor's readings."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.lab.windows import installer_service
 from ansible_collections.mailops.exchange.lab.windows.environment import SYSTEM
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row

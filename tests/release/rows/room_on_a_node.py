@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Clusters in which virtual servers share a node, or a store has failed, without harm, so that no move is refused."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Signing, pools, passwords, and the order of service packs: the refusals, and the harmless cases beside them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ordinary cases beside two rules: the scanner starts before the mail, and a failed service pack is unfinished."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Services of Exchange 2000 and 2003 that are off on purpose, or whose failure does not stop the mail."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row

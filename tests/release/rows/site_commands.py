@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Command lines of a site that look like mistakes, and work."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL, ESTATES
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Restrictions that Ansible ignores, and the ordinary commands that look like them."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SINGLE
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Stores of Exchange 2003 that are dismounted for good reasons, and backups in the event logs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ordinary cases beside what stops a run: the setup trial, a wrong log path, a due check, an unfinished Setup."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Row
 from ansible_collections.mailops.exchange.tests.release.rows.packages import READY, SP2, with_keys
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL, ESTATES

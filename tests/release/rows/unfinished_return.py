@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers that a run has not completely returned, and a reinstall that has not done its work."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SINGLE, interrupt
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, disable, put_back, wait

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sites in a migration, and their packages and backups."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Row
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SINGLE, SU
 

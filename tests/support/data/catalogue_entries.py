@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Updates for the planner's tests, as catalogue entries."""
 
-from __future__ import annotations
-
 from typing import Any
 
 SP2: dict[str, Any] = {

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Database availability groups in short form, as ``dag_info`` would return them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

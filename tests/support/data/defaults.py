@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Completes the short data of tests, as the catalogue and the actions do with real data."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -6,8 +6,6 @@
 A round is a set of members that are out of service together. Members and databases are numbers.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Collection, Iterator
 from functools import cache, reduce

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server of modern Exchange with a given build, as plain data."""
 
-from __future__ import annotations
-
 from typing import Any
 
 

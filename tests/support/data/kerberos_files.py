@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The krb5.conf that an earlier release has written."""
 
-from __future__ import annotations
-
 EARLIER = """\
 # Read beside /etc/krb5.conf by the runs whose inventory lies here.
 [realms]

@@ -9,8 +9,6 @@ which includes its upgrade on the updated node. An upgraded virtual server moves
 upgraded comes online on a node that is not updated, or is upgraded on one that is. Otherwise it is always online.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import combinations_with_replacement, permutations
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The planner's results for the cases of the exhaustive search, to compare them with the fewest outages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

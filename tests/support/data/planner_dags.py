@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A small world with database availability groups. It carries out steps by its own rules, not by the planner's."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

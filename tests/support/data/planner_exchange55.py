@@ -6,8 +6,6 @@
 It carries out steps by its own rules, by which the lab's referee judges clusters of Exchange 5.5, too.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The effects of a host's steps on the small world to plan in."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A small world to plan in. It carries out steps by its own rules, not by the planner's transitions."""
 
-from __future__ import annotations
-
 import pickle
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An estate on which every gate is open, as plain data, for tests that close one."""
 
-from __future__ import annotations
-
 import copy
 from dataclasses import replace
 from typing import Any

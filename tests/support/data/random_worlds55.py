@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Strategies that draw estates with Exchange 5.5, and the planner's options."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hypothesis import strategies as st

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Change records of runs that have carried out a plan, or a part of it."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

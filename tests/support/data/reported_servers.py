@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers in the form of host_info, and the report of their missing updates."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange's objects, serialised as a server sends them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hypothesis import strategies as st

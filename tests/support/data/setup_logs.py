@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lines of the log of modern Exchange's setup."""
 
-from __future__ import annotations
-
 HEAD = """
 **********************************************
 Starting Microsoft Exchange Server 2019 Setup

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The smallest program with a version resource, and packages of Windows Installer, signed by a test authority."""
 
-from __future__ import annotations
-
 import shutil
 import struct
 import subprocess

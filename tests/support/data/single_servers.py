@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Single servers of modern Exchange, and their plan for a security update."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load

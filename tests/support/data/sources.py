@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find and read the project's Python files."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Iterator

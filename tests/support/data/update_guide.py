@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Made-up documents of the Security Update Guide for the first half of 2027, and a server for them on loopback."""
 
-from __future__ import annotations
-
 import threading
 from contextlib import contextmanager, suppress
 from datetime import UTC, date, datetime

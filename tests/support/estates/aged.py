@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Estates of a chosen age, whose servers are reached over RPC."""
 
-from __future__ import annotations
-
 import math
 from typing import Any
 

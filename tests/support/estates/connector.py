@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A lab whose server has the Active Directory Connector."""
 
-from __future__ import annotations
-
 import hashlib
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The names of the example estates that can be updated."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 #: Estates that no run changes, because a gate or the plan refuses them. The balancer's hooks use other collections. The

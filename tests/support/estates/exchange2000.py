@@ -4,8 +4,6 @@
 
 """A lab with Exchange 2000, reached over SMB 1 and MS-RPC as Windows 2000 is."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any

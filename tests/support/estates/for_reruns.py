@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Standalone servers and a later maintenance window, for the tests of what a killed run leaves behind."""
 
-from __future__ import annotations
-
 import time
 from contextlib import AbstractContextManager
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Clusters of any size, for a service pack or a hotfix."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import NT4, WINDOWS_2000

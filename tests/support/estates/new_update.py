@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An estate, an installed collection, and a downloaded update that the collection does not know."""
 
-from __future__ import annotations
-
 import shutil
 import sys
 from collections.abc import Iterator

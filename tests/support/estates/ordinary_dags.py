@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Estates that need a security update, and the checks of a whole run on them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Create random estates of Exchange 2016 and later: single servers, availability groups, the edge, legacy servers."""
 
-from __future__ import annotations
-
 import copy
 import random
 from collections.abc import Iterator

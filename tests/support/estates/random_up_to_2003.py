@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Create random estates, random options, and a random moment at which a run is interrupted, each from one number."""
 
-from __future__ import annotations
-
 import copy
 import random
 from collections.abc import Iterator

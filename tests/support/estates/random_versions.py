@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Choose the version of Exchange for the number of a random estate."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ansible_collections.mailops.exchange.tests.support.estates import random_modern, random_up_to_2003

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A simulated cluster whose virtual server is ready for its upgrade."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Estates in which the lab gives nothing for an update of Exchange 5.5, 2000 or 2003 that a user lacks."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import merge

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Manual work of an administrator on the lab's servers between two runs."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Callable

@@ -7,8 +7,6 @@ The data that a run reads are taken from the lab's journal of an undisturbed run
 source of the collection is not used.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import signal

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faults of WinRM in the form of recorded responses."""
 
-from __future__ import annotations
-
 from pypsrp.exceptions import WinRMTransportError
 from pypsrp.wsman import WSMan
 

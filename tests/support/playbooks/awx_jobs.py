@@ -8,8 +8,6 @@ cancelling. Only events and artifacts pass from one job to the next, apart from 
 folder.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A user's copy of a folder of ``examples``, whose commands reach a lab."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

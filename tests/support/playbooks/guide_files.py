@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the guides print: the files to write, the commands to type, and their output."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

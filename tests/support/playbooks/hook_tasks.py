@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hooks and a load balancer's tasks that print when they run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -14,8 +14,6 @@ one host completes all of its tasks before the next one starts, in an order draw
 they alternate after each task (``relay.py``).
 """
 
-from __future__ import annotations
-
 import random
 import threading
 import uuid

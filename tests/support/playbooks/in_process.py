@@ -14,8 +14,6 @@ This and ``worker_internals.py`` use private names of Ansible.
 tests/lab/rehearsals/test_executors.py compares the result with ansible-playbook.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import pickle

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbooks that the README and the manual show, as texts."""
 
-from __future__ import annotations
-
 import re
 
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An operator at a terminal, who types commands, and does what their last lines say. They know nothing else."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import shlex

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The manual's playbook with the role of a topology, its estates, and the checks of its runs."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lab of one topology, with the same means to break, repair and read it in every version."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Callable
 from contextlib import ExitStack, redirect_stdout

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A person at the terminal of the runs in this process."""
 
-from __future__ import annotations
-
 import os
 import select
 import threading

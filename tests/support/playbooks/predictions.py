@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check that check mode equals the run without changes, and that plans predict the final state and outages."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

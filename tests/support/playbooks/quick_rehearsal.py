@@ -6,8 +6,6 @@
 Hosts are updated one after the other, and only the actions write files.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import nullcontext
 from pathlib import Path

@@ -10,8 +10,6 @@ by WMI, and to Exchange's remote shell (``winrm_messages.py``). With ``wire=True
 loopback instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run the playbooks against the lab: as one rehearsal, or step by step against a lab that keeps running."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

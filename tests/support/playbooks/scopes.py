@@ -3,16 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find the variables that a host sees at a place in the roles, in Ansible's order of precedence."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ansible_collections.mailops.exchange.tests.support.playbooks.roles import Place
 from ansible_collections.mailops.exchange.tests.support.playbooks.templates import OMIT, evaluate
-
-if TYPE_CHECKING:
-    from ansible_collections.mailops.exchange.tests.support.playbooks.imitated_ansible import Conductor
+lazy from ansible_collections.mailops.exchange.tests.support.playbooks.imitated_ansible import Conductor
 
 
 class Scope:

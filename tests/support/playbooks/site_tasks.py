@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Task files and playbooks that a site puts into a run, or around it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

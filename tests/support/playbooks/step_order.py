@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check that each server's steps ran in the order of the plan. As a program it takes the path of a record.json."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Mapping

@@ -7,8 +7,6 @@ Filters and tests are Ansible's own. As in Ansible, an undefined value has undef
 default(x)``), and raises an error when it is used. Each source is compiled once in a process.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 from datetime import UTC, datetime

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A stand-in for systemd, which runs the commands of a generated service (systemd.service, systemd.exec)."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

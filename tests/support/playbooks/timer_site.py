@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site's folder with the generated service, whose mails go to a relay on loopback."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -6,19 +6,15 @@
 ``bench`` asks ``hidden_losses`` after each ``apply``. A test may also ask ``false_statements``, which is stricter.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.tests.support.playbooks.mail_history import Loss, Subject
-
-if TYPE_CHECKING:
-    from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+lazy from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 _TOLERANCE = 60
 """Seconds that the outages of a subject may lack in all, because a run sees a change only at its next reading."""

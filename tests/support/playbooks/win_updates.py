@@ -6,8 +6,6 @@
 That module starts its work, reports it to each poll, and is cancelled at the end [V, ansible.windows 3.7.0].
 """
 
-from __future__ import annotations
-
 import signal
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -6,8 +6,6 @@
 It also shows how AWX passes variables and credentials to a job, who may cancel or relaunch one, and when it times out.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Collection, Iterator, Mapping

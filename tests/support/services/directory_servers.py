@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers in the form of the directory's data."""
 
-from __future__ import annotations
-
 from typing import Any
 
 

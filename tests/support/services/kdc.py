@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run a real MIT KDC on a loopback port, without root. All of its files are in one folder."""
 
-from __future__ import annotations
-
 import os
 import socket
 import subprocess

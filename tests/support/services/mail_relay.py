@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A real SMTP server on loopback, which keeps the mails that it accepts."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections import Counter

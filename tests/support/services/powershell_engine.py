@@ -6,8 +6,6 @@
 All sessions share the process, as those of Exchange share an application pool. They run one after the other.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import socket

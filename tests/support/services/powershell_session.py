@@ -6,8 +6,6 @@
 They are sent as lines of XML that contain base64 [V: PowerShell's source, seen in 7.6].
 """
 
-from __future__ import annotations
-
 import base64
 import re
 import socket

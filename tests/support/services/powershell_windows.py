@@ -7,8 +7,6 @@ psrp opens the session configuration Microsoft.PowerShell, and winrm starts powe
 Everything else stays the lab's, and this PowerShell sees nothing of the simulated Windows.
 """
 
-from __future__ import annotations
-
 import base64
 import os
 import re

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run a real slapd on a loopback address, without root, with the entries of the lab's directory."""
 
-from __future__ import annotations
-
 import base64
 import datetime
 import ipaddress

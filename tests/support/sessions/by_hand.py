@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An operator who follows an article's procedure by hand, with command lines on the hosts of an example estate."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Call the collection's real actions for the conductor, which has no task objects of Ansible."""
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Mapping
 from contextlib import closing

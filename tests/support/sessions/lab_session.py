@@ -4,8 +4,6 @@
 
 """A session to a host of the lab without a network, for tests of code that uses a session."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete

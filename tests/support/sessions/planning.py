@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A way to run the action rolling_plan on the facts of hosts."""
 
-from __future__ import annotations
-
 import importlib
 from typing import Any
 

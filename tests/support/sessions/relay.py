@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run the tasks of several hosts in parallel: one task of one host at a time, in a random order."""
 
-from __future__ import annotations
-
 import random
 import threading
 from collections.abc import Callable, Mapping

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A web server in front of a service, like a load balancer: it passes requests on, or redirects its clients."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 import threading

@@ -10,15 +10,13 @@ calls in the journal: hashes of big files, which have no content in the lab, the
 what these readings take on the wire, except for the further messages of a value that has several kilobytes.
 """
 
-from __future__ import annotations
-
 import math
 from collections import deque
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from types import SimpleNamespace
-from typing import Any, TypeVar
+from typing import Any
 
 from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.protocols import rpc_svcctl, rpc_winreg
@@ -42,8 +40,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import Endpoint, RpcSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.smb import Broken, Wire
-
-T = TypeVar("T")
 
 
 class Killed(BaseException):
@@ -102,7 +98,7 @@ class _Messages:
         _count(1)
         self.handle(lambda served: self._answers.extend(served._handle(parse(raw))))
 
-    def handle(self, action: Callable[[Connection], T]) -> T:
+    def handle[T](self, action: Callable[[Connection], T]) -> T:
         """Let the server do something while the server and the connection exist."""
         served = self._served
         if self._killed():
@@ -115,7 +111,7 @@ class _Messages:
             done = action(served)
             served._still_there()
             return done
-        except (Reset, Malformed):
+        except Reset, Malformed:
             self.close()
             raise ConnectionResetError("connection reset by the host") from None
         finally:
@@ -239,7 +235,7 @@ class _DirectReader(Reader):
 
         _on_server(self._pipes.wire, tell)
 
-    def _in_model(self, read: Callable[[Any], T]) -> T:
+    def _in_model[T](self, read: Callable[[Any], T]) -> T:
         def look(served: Connection) -> T:
             views = None if self.views is None else self.views.setdefault(served.world.generation, {})
             with served.host.registry.standing_still(views):
@@ -248,7 +244,7 @@ class _DirectReader(Reader):
         return _on_server(self._pipes.wire, look)
 
 
-def _on_server(wire: Wire, action: Callable[[Connection], T]) -> T:
+def _on_server[T](wire: Wire, action: Callable[[Connection], T]) -> T:
     """Do something on the server in place of a message. Raises Broken if the connection is lost."""
 
     def at_present(served: Connection) -> T:

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A session with scripted responses, and a clock for it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import Clock

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A lab of hosts that speak SMB, and clients for it."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site's folder, on which the actions settings and rolling_plan run with Ansible's own inventory and loaders."""
 
-from __future__ import annotations
-
 import importlib
 import json
 from dataclasses import dataclass, field

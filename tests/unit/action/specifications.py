@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The names of all actions, and the argument specification of each."""
 
-from __future__ import annotations
-
 import importlib
 from pathlib import Path
 from typing import Any

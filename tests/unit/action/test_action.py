@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The base classes of the actions: check mode, errors, secrets and the shape of results."""
 
-from __future__ import annotations
-
 import json
 from types import SimpleNamespace
 from typing import Any, ClassVar

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The comparison of a plan with the approved one by rolling_plan, also if the approval has a wrong name or form."""
 
-from __future__ import annotations
-
 import importlib
 import json
 import os

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Messages about wrong arguments: they name the expected value, and no secret of the task or its connection."""
 
-from __future__ import annotations
-
 import copy
 import json
 import os

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The certificate of an authority, as saved by Windows, a browser or an administrator."""
 
-from __future__ import annotations
-
 import ssl
 from pathlib import Path
 

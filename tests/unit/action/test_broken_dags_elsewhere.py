@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A broken DAG or database elsewhere does not hide those of the run, and an unread one never passes for none."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A key of a site's catalogue entry changes only itself, and plans of earlier releases stay approved."""
 
-from __future__ import annotations
-
 import copy
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The task of the playbook catalogue, against servers on loopback and saved documents."""
 
-from __future__ import annotations
-
 import ssl
 import subprocess
 import threading

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The trace of Exchange's cmdlets shows texts of servers."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.cmdlets import exchange_shell
 
 

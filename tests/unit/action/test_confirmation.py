@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The playbook confirm stores each confirmation once, and loses none."""
 
-from __future__ import annotations
-
 import json
 from types import SimpleNamespace
 

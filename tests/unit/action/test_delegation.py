@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A user's delegated task has the settings of the server that it contacts, by Ansible's own variables."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 

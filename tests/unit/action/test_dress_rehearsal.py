@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The environment of the lab in a dress rehearsal, and its files."""
 
-from __future__ import annotations
-
 import json
 import re
 from datetime import datetime

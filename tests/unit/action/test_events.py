@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Displayed texts, as ansible-runner turns them into events for AWX."""
 
-from __future__ import annotations
-
 import pickle
 from threading import RLock
 from types import SimpleNamespace

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The problems of an updated server that hold other servers, or keep it out of its pool."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The advice after a failed health check."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.health_messages import remedies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.standalone_databases import (
     NOT_MOUNTED_ON,

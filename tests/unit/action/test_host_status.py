@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The state of servers in a running lab, as a failed run reports it at its end."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

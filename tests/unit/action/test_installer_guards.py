@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The last checks before an installer starts on a server with Exchange 2013 or later."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

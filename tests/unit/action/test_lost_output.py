@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After a failed write, the guard stops the process only if work goes on."""
 
-from __future__ import annotations
-
 import errno
 import os
 import signal

@@ -6,8 +6,6 @@
 They count if something changes after the preflight checks, and if a playbook uses the modules alone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A computer with only the management tools, over the network: its description, and the effect of maintenance."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

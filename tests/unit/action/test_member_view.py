@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A planned step reads less of a DAG than the module alone, and comes to the same decision."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

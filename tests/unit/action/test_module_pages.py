@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The page of a public module begins with what the module does. Special cases belong to its options and notes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import read_documentation

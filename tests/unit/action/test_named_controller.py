@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The domain controller that an Exchange server names for `begin`: DNS must list it for a domain that was typed."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The terminal at which an operator is called, and the file for the answer."""
 
-from __future__ import annotations
-
 import os
 import shlex
 from pathlib import Path

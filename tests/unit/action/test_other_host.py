@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The connection by which a task asks another host than its own."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

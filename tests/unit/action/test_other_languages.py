@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Texts that Exchange and Windows translate decide nothing."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

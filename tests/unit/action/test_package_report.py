@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The task of the playbook packages tells what a run would make of each file."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from hashlib import sha256

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An approval covers packages, command lines and custom tasks. That of an earlier release is outdated."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The tasks after a plan get the catalogue exactly as that plan has read it."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import planned_catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.planned_catalogue import Catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.harmful import harmful

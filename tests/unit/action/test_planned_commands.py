@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan refuses a command line that one of its steps cannot run, and no other."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

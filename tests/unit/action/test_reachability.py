@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Waiting for hosts: only for those that a run has changed lately, because they may be starting."""
 
-from __future__ import annotations
-
 import os
 import threading
 import time

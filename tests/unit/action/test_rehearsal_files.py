@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run that the lab has started writes only into the lab's folder. Any other run writes where the site says."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

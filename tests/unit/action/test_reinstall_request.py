@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Only a person starts the playbook reinstall, and the last lines lead to it and away from it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

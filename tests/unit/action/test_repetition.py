@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A task that loses a response or WMI: how often it is repeated, and after which wait."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 from unittest.mock import Mock
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Further restarts of Windows after that of a run: which hosts the run waits for, and how often."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

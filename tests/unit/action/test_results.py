@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plain data, sentences, and points in time."""
 
-from __future__ import annotations
-
 import json
 from datetime import datetime
 

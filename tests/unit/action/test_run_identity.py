@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The identity of a run, and whether another run is still alive: by its process, its heartbeats, or a statement."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from dataclasses import asdict, replace

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """With Ansible itself: a setting of the whole run that only some servers have reaches all of them."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The results that a run without the callback saves for its last task."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from types import SimpleNamespace
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server's registry chooses neither where the cmdlets' account logs on, nor which server the cmdlets change."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

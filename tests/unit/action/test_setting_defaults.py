@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Settings of the inventory as defaults for options that a task omits."""
 
-from __future__ import annotations
-
 import importlib
 from pathlib import Path
 from typing import Any

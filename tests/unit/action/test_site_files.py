@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whoever writes to a searched folder cannot end a run with it, or hold one up."""
 
-from __future__ import annotations
-
 import os
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How long a task waits, and which setting its timeout names."""
 
-from __future__ import annotations
-
 from importlib import import_module
 from typing import Any
 from unittest.mock import Mock

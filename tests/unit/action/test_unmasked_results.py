@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Results for callbacks: parts that Ansible masks are restored, except for secrets."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

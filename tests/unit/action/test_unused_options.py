@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An option that another one switches off gets a warning, and no refusal."""
 
-from __future__ import annotations
-
 from importlib import import_module
 
 import pytest

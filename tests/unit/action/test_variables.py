@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hints after a refused logon about the way in which user and password are written, as Ansible itself reads them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

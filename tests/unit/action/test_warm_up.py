@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """ansible-playbook imports before a fork what an earlier worker has needed, and nothing else."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

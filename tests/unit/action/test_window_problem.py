@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An update that would be refused in its maintenance window is refused at its launch."""
 
-from __future__ import annotations
-
 import time
 from datetime import UTC, datetime, timedelta
 

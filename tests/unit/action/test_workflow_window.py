@@ -1,7 +1,5 @@
 """The jobs of an AWX workflow use the maintenance window that its first job has resolved."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Queries over SMB and RPC: recorded in the lab, written without names, and answered again from the file."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator

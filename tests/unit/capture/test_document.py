@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The file of a capture: its content, its permissions, and the files that it does not overwrite."""
 
-from __future__ import annotations
-
 import stat
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Names and secrets in a capture: they are replaced wherever they are, while the rest stays readable and consistent."""
 
-from __future__ import annotations
-
 import random
 import re
 import unicodedata

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Refusals of Exchange's remote shell, in the form in which administrators have quoted them."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """HTTP 403 from the PowerShell virtual directory has a remedy of its own."""
 
-from __future__ import annotations
-
 import pytest
 from pypsrp.exceptions import WinRMTransportError
 

@@ -6,8 +6,6 @@
 ``tests/lab/powershell/test_powershell.py`` runs the script with a real PowerShell.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from hashlib import sha256

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A DAG with one database, for the rows of tables."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.state import Dag

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The partners of a server, the services that are lost without cover, and the faults behind that."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Recovery databases and dismounted databases: they have no users, and prevent no maintenance."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Conditions for activating a copy, and for putting a member of a database availability group into maintenance."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The reserve of votes and copies while EX1 is in maintenance mode, and the remedy for each lack."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import maintenance_checks as checks

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The cost to a DAG if members go down without a reserve."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.outage import (

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange's data about a group, read from the forms that real servers return."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Remedies for obstacles to a member's turn, as commands that can be pasted."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server that only answers with its files, services and clock, for tables on what a state file means."""
 
-from __future__ import annotations
-
 import json
 from types import SimpleNamespace
 from typing import Any

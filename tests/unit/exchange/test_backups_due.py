@@ -4,8 +4,6 @@
 
 """The full backup that is due after a service pack: its note, the search for it, and the end of the note."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any

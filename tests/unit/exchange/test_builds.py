@@ -4,8 +4,6 @@
 
 """Builds, levels, serial numbers and hotfix names."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.builds import (

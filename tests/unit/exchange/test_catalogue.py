@@ -4,8 +4,6 @@
 
 """The catalogue of updates."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Custom catalogue files, as people write them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The key log of a catalogue file: an empty one, the forms of its path, and phrases that no command line takes."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Certificates from a remote shell: even if one is odd, its expiry is read, or it is counted as unreadable."""
 
-from __future__ import annotations
-
 import base64
 import warnings
 from collections.abc import Sequence

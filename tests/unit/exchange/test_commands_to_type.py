@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lines for an administrator to type: each holds a single command, whatever the names of servers and components."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Any
 

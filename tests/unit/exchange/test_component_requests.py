@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Who has requested a component's state, and what follows from that for a server and for a DAG member."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Cumulative updates in the catalogue, and the verdict on their setup: exit code, log and version must agree."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Errors that do not stop the return of a server to service."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Reading the directory: entries, and the lab's own LDAP server on a loopback address."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Iterator
 from pathlib import Path

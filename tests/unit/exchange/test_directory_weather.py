@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Responses of a domain controller that vary within its rules: in pages, in ranges, late, or after a new logon."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

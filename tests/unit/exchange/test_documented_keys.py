@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each example in the manual's table of catalogue keys can be typed as it stands."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a rerun concludes from the job, the saved attempt and the log of a Setup that has ended."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

@@ -4,8 +4,6 @@
 
 """The version and state of Exchange on a host."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Sequence
 from types import SimpleNamespace

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hash files, answer files and names of updates, as people save and type them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

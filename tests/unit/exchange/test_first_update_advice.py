@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Advice for what a site has before its first update: reverse DNS, scripts of its own, and a broken web page."""
 
-from __future__ import annotations
-
 from configparser import ConfigParser
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The reader of the Security Update Guide, with the oddities of Microsoft's documents, and its catalogue file."""
 
-from __future__ import annotations
-
 import random
 import tracemalloc
 from contextlib import suppress

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Updates that need domains to be prepared again (CVE-2022-21978), and the signs that this was done."""
 
-from __future__ import annotations
-
 from uuid import UUID
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The note of services and checks that were still unhealthy after an update."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

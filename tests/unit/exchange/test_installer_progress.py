@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Progress messages while an installer is running."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer_progress import (

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The role of a server with Exchange 2013 or later, by the registry keys of its setup."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any, cast
 

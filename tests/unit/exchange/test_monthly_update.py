@@ -6,8 +6,6 @@
 Only these tests see the releases after that of tests/utils/quick/last_release.py.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

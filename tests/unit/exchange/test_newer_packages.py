@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Downloads that are newer than the collection: the names for the newest updates take them, or they are refused."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

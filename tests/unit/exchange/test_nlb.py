@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Leaving and joining the rotation of a load-balanced set."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

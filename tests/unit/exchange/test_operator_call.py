@@ -4,8 +4,6 @@
 
 """Calls for an operator at a server of the lab, and their results."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@
 
 """The result of an installer."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A hotfix of Exchange 5.5, 2000 or 2003 that is not built in."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

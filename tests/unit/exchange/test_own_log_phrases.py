@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A service pack for which a site has its own ``log.failure`` or ``log.final``."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -4,8 +4,6 @@
 
 """Copying a package to a host."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

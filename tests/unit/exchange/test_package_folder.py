@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Microsoft's downloads in a folder: each is recognised as an update, and must be signed by Microsoft."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from hashlib import sha256

@@ -4,8 +4,6 @@
 
 """Packages, checked at their source: on shares of the host itself, and on the control node."""
 
-from __future__ import annotations
-
 import hashlib
 from pathlib import Path
 from types import SimpleNamespace

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a run repeats when Windows restarts at an open prompt."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

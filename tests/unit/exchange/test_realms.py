@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Data for Kerberos from a domain controller: the domains with their controllers, and the account's own name."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A reading of a server's health tries a refused password once, because further tries could lock the account."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import HealthCheck

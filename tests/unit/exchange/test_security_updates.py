@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Security updates of Exchange 2013 and later: one name for a release, and a package for each kind of server."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The name by which Exchange's cmdlets are aimed at a server."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.maintenance_base import (

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The record of a server is one file. Notes of earlier releases are read until it replaces them."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Who waits for a store that was starting when the plan was made."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest.mock import Mock, patch
 

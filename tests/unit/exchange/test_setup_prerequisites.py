@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Conditions outside of Exchange for updates of Exchange 2013 and later, read from the output of reg.exe and dir."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any, cast
 

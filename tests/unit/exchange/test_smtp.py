@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Timeouts for each reply to a test message, after which the message is given up and sent again."""
 
-from __future__ import annotations
-
 from io import BytesIO
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Owner notes: no text that cmd.exe could misread ever reaches it."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

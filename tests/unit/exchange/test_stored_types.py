@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The entries of ``server.json`` are checked against their types."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 from typing import Any
 

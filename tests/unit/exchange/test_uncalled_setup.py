@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which updates, if a server has them at its turn, were installed by a Setup that no run has asked for."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

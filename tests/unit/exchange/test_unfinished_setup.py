@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which signs prove an unfinished cumulative update, and which runs in Setup's log speak against an operator."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

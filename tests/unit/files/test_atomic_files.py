@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files of the control node in folders that other users can write to."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

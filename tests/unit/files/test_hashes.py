@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Hashes, typed or copied from the output of a program."""
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Packages in a folder where others may write: old signatures, exchanged files, damaged and large ones."""
 
-from __future__ import annotations
-
 import os
 import re
 import struct

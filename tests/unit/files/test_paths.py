@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Paths on the control node: relative to the inventory, then to the working folder."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Texts of servers on a terminal, where they must not act as control characters."""
 
-from __future__ import annotations
-
 import unicodedata
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files as saved by Notepad, PowerShell and old programs: they are read, or refused with the line."""
 
-from __future__ import annotations
-
 import codecs
 from pathlib import Path
 

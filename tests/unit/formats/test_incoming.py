@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Data from outside is checked against its type, and completed."""
 
-from __future__ import annotations
-
 from typing import Any, NotRequired, Required, TypedDict
 
 import pytest

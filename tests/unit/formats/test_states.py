@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The types of states agree with the tables, and refuse no word at run time."""
 
-from __future__ import annotations
-
 from typing import get_args
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.states import StepName

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An estate that gets a cumulative update, as plain data, for tests that close a gate of its setup."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import failing, judged

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An estate of Subscription Edition on which every gate is open, as plain data."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Any
 

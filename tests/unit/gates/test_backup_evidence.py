@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Evidence of backups: event numbers and insertion strings, never sentences."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run waits for a backup only if nothing else stops it and every server is in service, and not beyond its window."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Estates of Exchange 2000 and 5.5: each fault closes the gate that is there for it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

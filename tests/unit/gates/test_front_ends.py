@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The check ``directory`` warns if the inventory leaves front-ends or their pools unknown, and never refuses that."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

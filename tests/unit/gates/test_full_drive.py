@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The advice for a full drive names the folders that usually fill it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import checks as doctor

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Updates that harm Exchange: each affected server is reported with a remedy, and a site can extend the list."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

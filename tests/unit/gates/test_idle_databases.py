@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Databases that cannot have a backup, and need none."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Since Exchange 2013, an incremental or differential backup counts after a full one."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import judged

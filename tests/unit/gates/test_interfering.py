@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Interfering services and programs: those that are stopped, those that are not, and the table itself."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Workarounds for known problems: their removal is due once the update with the repair is installed, not before."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The gates for a computer with only the management tools: none needs data that only a server has."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

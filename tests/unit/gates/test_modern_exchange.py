@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The gates for servers with Exchange 2013 or later: each fault closes one of them, with a fitting message."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One computer under two names: the gates and the planner refuse it with the same sentence."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

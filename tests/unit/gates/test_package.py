@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preflight check package: answer files, hashes, and the packages of an operator."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

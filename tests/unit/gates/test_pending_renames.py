@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files that are replaced at the next start: those that matter for an update, and their description."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

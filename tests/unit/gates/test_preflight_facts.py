@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Facts that a host reports: captured and localised output, and the hosts of a lab in three languages."""
 
-from __future__ import annotations
-
 import copy
 from pathlib import Path
 from typing import Any

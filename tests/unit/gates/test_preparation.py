@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The gate on Active Directory: it is prepared for the cumulative update, or can be prepared during the run."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The gates in the change record and on its page, and safe output of texts from a host."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

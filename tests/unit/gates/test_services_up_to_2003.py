@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preflight check services_enabled refuses only a known back-end whose store no run has to enable."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

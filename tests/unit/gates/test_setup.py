@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The gates of a cumulative update: conditions that its setup would refuse, by product, update and role."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Statements and overrides: by gate and person, never by a general switch. Others are refused in one sentence."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The warning of stores that are in use, and set not to mount at start-up."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The gates as lines on a terminal."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The check ``package`` for a command line or an answer file with which Setup cannot run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Cmdlets of Exchange that answer from a row of a table."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The guard that keeps ex1 in service unless its partners serve its clients right now."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 import pytest

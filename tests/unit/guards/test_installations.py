@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Installers, running or broken off, that keep a server from a restart or from returning to service."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The last working front-end of an Exchange 2000 pool stays."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 
 import pytest

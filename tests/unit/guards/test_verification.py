@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a later run makes of the step verify_host, from a server's facts and the saved result of custom tasks."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.filter.__internal.health import repeated_verification, to_recheck

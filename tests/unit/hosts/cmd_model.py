@@ -7,8 +7,6 @@ It has only what the tests need: percent expansion, carets and quotes, ``&`` and
 ``echo``.
 """
 
-from __future__ import annotations
-
 
 def expand(line: str, variables: dict[str, str]) -> str:
     """Phase 1: expand variables between percent signs. At the prompt, an unknown variable stays as it is."""

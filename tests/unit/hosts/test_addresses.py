@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Addresses as people write them: IPv6 with and without brackets, with a zone, and with a port."""
 
-from __future__ import annotations
-
 import errno
 import socket
 from typing import Any

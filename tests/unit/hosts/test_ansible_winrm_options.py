@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The variables of Ansible's own connections winrm and psrp: each is used or named, and none is ignored."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

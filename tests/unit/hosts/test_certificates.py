@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Certificates of domain controllers and of WinRM: the valid ones, and a message for each fault."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 import threading

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Command lines, as cmd.exe and the program behind it understand them."""
 
-from __future__ import annotations
-
 import string
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A front end that ties each client to one server by cookies, as Exchange does: the client returns them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Event logs and file versions: parsing the output of wmic, and queries to the simulated host."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Only the step that a held file has refused is repeated, because a file that is written again is scanned again."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed

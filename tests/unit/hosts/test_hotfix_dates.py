@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The date of an installed Windows update is read in every form that was reported, and no text raises an error."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Messages for Kerberos' error numbers, even without its libraries."""
 
-from __future__ import annotations
-
 import errno
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Changes of a cluster that exceed the timeout of a WinRM response: they are made once, and waited for."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

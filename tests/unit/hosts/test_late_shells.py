@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Late or missing responses and passing faults of a shell: the host still counts as reachable."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

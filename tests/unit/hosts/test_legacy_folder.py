@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""The folders of runs, and files of an earlier release in ``C:\mailops``, next to those of an unprivileged user."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Prefetched queries: fewer calls with the same responses, and never an outdated one."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

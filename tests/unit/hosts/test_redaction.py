@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Passwords with special characters in command lines: nothing of them remains in any output."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Where a name leads during a rehearsal. No test opens a socket."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

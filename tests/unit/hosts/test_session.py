@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Features of every session, whatever its channel: read-only mode, retries, batches, and parsing of responses."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Names with several addresses, and responses without an end."""
 
-from __future__ import annotations
-
 import socket
 import time
 from collections.abc import Iterator

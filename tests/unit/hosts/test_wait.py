@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Waiting and its progress messages, and the two clocks."""
 
-from __future__ import annotations
-
 import time
 from itertools import pairwise
 

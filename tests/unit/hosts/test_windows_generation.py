@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The inventory decides whether a host is an older server, and no header does."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

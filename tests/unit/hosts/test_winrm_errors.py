@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The effect of a request, by its response: it was carried out, not begun, or that is unknown."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Number and text of a fault, wherever a server puts them. The forms are those of recorded responses."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

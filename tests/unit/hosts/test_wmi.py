@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Responses of WMI as plain data, and queries that are safe with any text."""
 
-from __future__ import annotations
-
 from xml.etree.ElementTree import Element, SubElement, fromstring, tostring
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Fields that WMI does not return: missing, null or of another type, they never become a value."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The addresses that a run reads from the lab's servers, and that a test may use, are on loopback."""
 
-from __future__ import annotations
-
 import sys
 from ipaddress import ip_address
 from typing import Any

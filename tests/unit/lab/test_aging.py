@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers of many years: their updates of Windows, their clusters, and event logs that can be full."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Load-balanced sets of the lab: their states, the effect of a restart, and the referee's findings."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

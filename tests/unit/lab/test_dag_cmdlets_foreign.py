@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A database availability group that pypsrp's own classes read and change."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

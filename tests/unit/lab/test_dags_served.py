@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An availability group behind the endpoints of a running lab, for a client that is not the collection's own."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 
 import pytest

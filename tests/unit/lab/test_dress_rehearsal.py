@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Dress rehearsals: they stay on this machine, their mishaps follow from a seed, and lost services are reported."""
 
-from __future__ import annotations
-
 import socket
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Edge Transport servers in the lab: their queues, their accounts, and the referee's rules for them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

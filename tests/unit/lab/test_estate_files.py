@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Estate files: valid content, defaults, and messages about mistakes."""
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The failover cluster of modern Windows: votes, the witness, paused nodes, and the owner of the core group."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.lab.errors import Win32Error

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faults that can never occur in an estate: they are rejected like other mistakes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

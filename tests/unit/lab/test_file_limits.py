@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Estates, captures and records beyond the lab's limits get one message."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 from pathlib import Path

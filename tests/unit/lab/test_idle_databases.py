@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Databases without users: recovery databases, and databases that an administrator has dismounted."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

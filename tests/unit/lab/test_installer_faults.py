@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The ways in which the lab's installers end badly, and what each leaves on the server."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files that an estate puts on a host before the run."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A computer that has only the management tools of Exchange."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

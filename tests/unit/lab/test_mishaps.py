@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Mishaps while a server restarts: a service that starts late, an administrator who interferes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Databases that cannot be mounted after the restart of their server, and ``Mount-Database``."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Odd answers of WMI, the registry, Windows programs and the directory."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

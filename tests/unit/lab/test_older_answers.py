@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Cmdlets of Exchange 2013 and 2016 whose output differs from that of later versions."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

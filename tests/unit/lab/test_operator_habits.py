@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lab's operator at a prompt for Setup: his habits, where he finds the package, and what his Setups leave."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.lab.exchange.operator_prompt import NOTE

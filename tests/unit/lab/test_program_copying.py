@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The programs ``xcopy``, ``certutil`` and ``fciv``."""
 
-from __future__ import annotations
-
 import hashlib
 
 import pytest

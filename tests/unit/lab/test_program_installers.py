@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Packages and setup programs, started from a command line."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.tests.support.estates.world_builder import put_setup

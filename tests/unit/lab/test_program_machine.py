@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Drives, groups and event log of a machine in the output of ``wmic``."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The programs ``icacls``, ``takeown``, ``fsutil`` and ``mklink``, and links in the output of ``dir`` and ``for``."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

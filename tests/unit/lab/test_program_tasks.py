@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The program ``schtasks``."""
 
-from __future__ import annotations
-
 import csv
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The program ``whoami``, for domain accounts, local accounts and the system account."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The referee's rules for database availability groups: a correct turn breaks none, and each can be broken alone."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The referee's rules for single Mailbox servers that are out of service at the same time."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

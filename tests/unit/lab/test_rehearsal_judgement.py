@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Rule 10: a secret of the estate that is readable in a file or an output is found, wherever it is."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Replay of a capture, whichever folder a release uses for its own files."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal import replay_console

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Windows services and programs on every server with Exchange 2013 or later, and the referee's checks of them."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Quoting of any text for cmd.exe."""
 
-from __future__ import annotations
-
 import subprocess
 
 import pytest

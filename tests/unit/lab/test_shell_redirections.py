@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Redirections of output and input."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.tests.support.sessions.console import Console

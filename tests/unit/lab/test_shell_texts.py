@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The tables of translated texts."""
 
-from __future__ import annotations
-
 import re
 import string
 from pathlib import Path

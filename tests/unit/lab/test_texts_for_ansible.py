@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Texts of an estate or a capture in the inventory: another person may have written them, so none is a template."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

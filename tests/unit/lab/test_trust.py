@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The referee's rule 16, and the user without administrator rights whom it is about."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

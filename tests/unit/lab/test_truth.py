@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The comparison of a record with the witness, which ``bench`` makes after each ``apply``."""
 
-from __future__ import annotations
-
 import math
 from typing import Any
 

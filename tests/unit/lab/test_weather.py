@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The weather of a lab: it follows from a number, is calm without one, and never changes the data of a client."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Web access to a server after an update."""
 
-from __future__ import annotations
-
 import ssl
 from contextlib import closing
 from http.client import HTTPConnection, HTTPSConnection, RemoteDisconnected

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The stand-in for a hardware load balancer, over HTTP, and its settings in the inventory."""
 
-from __future__ import annotations
-
 import http.client
 import json
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Domain controllers as machines that accept logons, and accounts that are refused."""
 
-from __future__ import annotations
-
 import ssl
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Data on a connection, parsed as HTTP requests or refused."""
 
-from __future__ import annotations
-
 import socket
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Estates with more servers than one network of the lab has addresses."""
 
-from __future__ import annotations
-
 import socket
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete

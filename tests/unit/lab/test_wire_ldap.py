@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The directory's LDAP server, queried by ldap3 and, if they are installed, by ldapsearch and Samba's client."""
 
-from __future__ import annotations
-
 import shutil
 import socket
 import ssl

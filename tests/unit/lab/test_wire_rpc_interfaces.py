@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Registry, performance data, event logs, jobs, names, groups and shutdown over remote procedure calls."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The service control manager over remote procedure calls, and services whose program is a line of cmd.exe."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterator
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faults during SMB calls, hosts that crash, and the count of calls."""
 
-from __future__ import annotations
-
 import io
 from pathlib import Path
 from typing import Any

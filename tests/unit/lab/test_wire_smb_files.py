@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files over SMB: writing, reading, listing, renaming and deleting change the model. Errors are NT status codes."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 from collections.abc import Iterator

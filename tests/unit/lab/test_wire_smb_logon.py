@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Logons over SMB: dialects, challenge and response, signatures, and refusals."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import struct
@@ -154,7 +152,7 @@ def test_commands_that_are_none(
         connection.settimeout(0.05 if number in (0x26, 0x33) else 5)
         assert connection.recv(65536)
         raw[0].disconnectTree(tid)
-    except (OSError, AssertionError, SessionError):
+    except OSError, AssertionError, SessionError:
         raw[0] = connect(lab)
     connection.settimeout(20)
     assert lab.trouble == []

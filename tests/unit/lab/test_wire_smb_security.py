@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Owners and access lists over SMB, as Samba's smbclient reads them. ``test_rpc_place_lab.py`` tests their changes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Messages that WS-Management allows or forbids, accepted and refused as by other servers."""
 
-from __future__ import annotations
-
 from xml.etree.ElementTree import Element, SubElement
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The HTTP side of the WinRM server, used by common clients: pypsrp, pywinrm and requests."""
 
-from __future__ import annotations
-
 import base64
 import socket
 import time

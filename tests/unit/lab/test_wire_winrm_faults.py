@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Connections that break, hosts that crash, many clients in parallel, and the end of a lab."""
 
-from __future__ import annotations
-
 import socket
 import threading
 import time

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Clients that this project did not write, with all their features, at WinRM and at Exchange's endpoint."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Iterator

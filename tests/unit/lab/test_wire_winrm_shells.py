@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Remote shells: input and output of a command, and the lifetime of a shell."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Iterator
 from typing import Any

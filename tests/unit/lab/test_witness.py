@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The witness says what users have, and what each server lacks, from Exchange 5.5 to Subscription Edition."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Backups: the event logs match the estate, and the referee knows which data were not saved."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Calls from outside: the journal, faults that are tied to calls, and the time that a call costs."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Conditions of the machines before a run, as an estate sets them: disk space, clock, rights, states, packages."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Actions of a database availability group without a command, on the estate's clock."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

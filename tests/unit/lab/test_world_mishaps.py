@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Mishaps that last for a while: a network that drops, a slow restart, and a full disk."""
 
-from __future__ import annotations
-
 import socket
 from contextlib import suppress
 from pathlib import Path

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Owners and access rights of files: their defaults, their inheritance, and their effect."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Differences between Windows versions: folders, variables, programs, services; and the command ``at``."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Versions of files, and events on the node of a virtual server that does not come online."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

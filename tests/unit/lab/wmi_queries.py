@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Queries to WMI over WS-Management, as XML."""
 
-from __future__ import annotations
-
 from xml.etree.ElementTree import Element, SubElement
 
 WMI = "http://schemas.microsoft.com/wbem/wsman/1/wmi/root/cimv2/"

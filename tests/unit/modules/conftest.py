@@ -3,18 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The servers on which the tests of several modules begin. A file that needs another one overrides the fixture."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 
 # pytest may load this file before the collection can be imported. So each fixture imports what it needs.
-if TYPE_CHECKING:
-    from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-    from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
+lazy from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+lazy from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 
 
 @pytest.fixture

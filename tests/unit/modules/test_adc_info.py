@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module adc_info: what it reads about Active Directory Connector on a server of the lab."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

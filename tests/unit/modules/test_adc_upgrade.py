@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module adc_upgrade, from its options to the Setup of Active Directory Connector in the lab."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

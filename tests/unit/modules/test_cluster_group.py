@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module cluster_group, from its options to the command that a node of the lab gets."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module cluster_info: what it reads from a node of the lab, and what it can expect of a group."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module cluster_owners, from its options to the commands that a node of the lab gets."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest.mock import patch
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module cluster_service, from its options to the commands that a node of the lab gets."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

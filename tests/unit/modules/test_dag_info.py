@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module dag_info: the members, databases and copies that it reads from the lab."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

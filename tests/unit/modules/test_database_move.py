@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module database_move, from its options to the switchovers in a DAG of the lab."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module directory_info: what the lab's directory shows, and the wait for an expected version."""
 
-from __future__ import annotations
-
 import ssl
 from pathlib import Path
 from types import SimpleNamespace

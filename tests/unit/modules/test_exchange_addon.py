@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module exchange_addon: an add-on of a 5.5 server of the lab is upgraded once."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

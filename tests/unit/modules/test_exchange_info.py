@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module exchange_info: what it reads from a server of the lab, and what it can expect of it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module exchange_services: the services of a 5.5 server of the lab are stopped, and restored."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The internal action host_info, when the host or its cluster is late. ``tests/unit/action`` tests its facts."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import host_info

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module host_restart, from its options to the restart of a server of the lab."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

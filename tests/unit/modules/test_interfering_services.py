@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module interfering_services: services of a server of the lab are stopped, and restored exactly."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module server_maintenance on a member that cannot pass on the role of Primary Active Manager."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

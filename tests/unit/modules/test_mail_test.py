@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module mail_test: the mail flow through servers of the lab, over SMTP and their own connection."""
 
-from __future__ import annotations
-
 import socket
 import textwrap
 from collections.abc import Iterator

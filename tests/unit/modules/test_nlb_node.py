@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module nlb_node: a front-end of the lab leaves its pool, and joins it again."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 
 import pytest

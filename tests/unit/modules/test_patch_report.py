@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module patch_report: the files that it writes from what exchange_info has read in the lab."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

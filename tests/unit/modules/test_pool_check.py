@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The internal action pool_check, when pages or services come late."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module server_check: the health of a server of the lab after its update, compared with before."""
 
-from __future__ import annotations
-
 import json
 import textwrap
 from pathlib import Path

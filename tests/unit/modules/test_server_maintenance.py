@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module server_maintenance: a server enters maintenance mode and leaves it unchanged, also if calls are lost."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 from datetime import datetime
 from typing import Any

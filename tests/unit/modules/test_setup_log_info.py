@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module setup_log_info: the log of Exchange's Setup, read from a server of the lab."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

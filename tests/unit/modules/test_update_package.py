@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module update_package, from its options to the file on a server of the lab."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from pathlib import Path

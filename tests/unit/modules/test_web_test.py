@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module web_test: the access of web clients to a server of the lab, checked as load balancers do."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

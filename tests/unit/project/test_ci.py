@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A check fails if one of its targets fails, and the hosted workflows can do no harm."""
 
-from __future__ import annotations
-
 import os
 import re
 import signal

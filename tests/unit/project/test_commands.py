@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each test belongs to one of the four commands, and `make explore` says what it has tried."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

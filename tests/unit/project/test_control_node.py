@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Variables for Windows in group_vars/all apply to localhost, too. No task on the control node may depend on them."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """No part of a message is lost in the source."""
 
-from __future__ import annotations
-
 import ast
 import re
 

@@ -4,8 +4,6 @@
 
 """The published schemas of record.json and plan.json, and the table of referee.json, name every key."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The imitation of Ansible honours a keyword as Ansible does, or refuses it. Only sweeps use it."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The installation takes ansible.windows and uv out of wheels with pinned hashes. Here pip finds them in a folder."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import socket

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Library versions that the collection requires: they match its requirements."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`make rehearse`: the variables of its command line, and its exit status."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The collection does not patch ansible-core or another library, because all plays of a control node share them."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

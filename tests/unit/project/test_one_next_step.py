@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Only reports/next_step.py tells the operator to run a playbook again, and the manual has its table."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path

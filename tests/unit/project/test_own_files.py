@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`make build` and `make install` take the project's own files, and none of a user."""
 
-from __future__ import annotations
-
 import json
 import runpy
 import subprocess

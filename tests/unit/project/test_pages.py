@@ -6,8 +6,6 @@
 The README leads to every page.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 from functools import cache

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Keywords of plays whose defaults depend on ansible.cfg or the environment: every play sets them."""
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections.abc import Iterator

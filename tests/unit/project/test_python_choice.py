@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The installation chooses its Python, and each Python has one ansible-core."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

@@ -7,8 +7,6 @@ A quotation is a phrase in italics, a capitalized phrase in backticks, or a clau
 values of its example, all of it has to be in one text of the product. Comments and documentation do not count.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The inventory files in the guide and in the examples: they are valid as they are written there."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from hashlib import sha256

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A run whose custom tasks were refused does not run them on a server's way back."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

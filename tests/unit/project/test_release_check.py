@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The release check keeps the result of each part with its commit. Here its parts are stand-ins that do nothing."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The comparison with the last release accepts only the differences that are listed for that release."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.tests.release.comparison import (

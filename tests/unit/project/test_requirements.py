@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The map of KB 328839: every id is there once, and every path and test exists."""
 
-from __future__ import annotations
-
 import ast
 import re
 from functools import cache

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Facts last as long as the command, so the beginning of a playbook has to empty those that an earlier one has set."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

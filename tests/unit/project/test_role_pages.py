@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The pages of ansible-doc for the role of a topology, and for a public module."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ansible ends after some 240 nested includes, so a task file that includes itself needs a lower limit of its own."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The table of the files on a server also has the state files that only a rare run writes."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Names of settings in messages: they exist and are complete, because an administrator types them as shown."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Expressions in roles: they only read values. Calculations are in Python, where they have tests."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -6,8 +6,6 @@
 An alarm is a phrase in capitals. A heading is up to three words that begin a line and precede a colon.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The types of the central data agree with the published schemas, and mypy sees a misspelt key."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A clone with the defaults of Git for Windows: CRLF, and text files in place of symbolic links."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

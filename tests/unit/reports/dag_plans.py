@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans for availability groups, as the reports get them."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Results of preflight checks, as a plan stores them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The pages for the change board show this change, in the reader's words, and each thing once."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

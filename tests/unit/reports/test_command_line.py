@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The suggested next command, with the options of the previous one."""
 
-from __future__ import annotations
-
 import random
 import shlex
 import subprocess

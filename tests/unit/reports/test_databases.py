@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Databases of availability groups in plan and record: their outages, and the number that is shown."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The estimate of a plan, and the plan as documents for the change board."""
 
-from __future__ import annotations
-
 import json
 from html.parser import HTMLParser
 from typing import Any

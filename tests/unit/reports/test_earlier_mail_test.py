@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A mail test that has failed in an earlier run of the change."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary

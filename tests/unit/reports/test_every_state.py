@@ -6,8 +6,6 @@
 A few lines stand in for the playbooks here: they hand the facts to the record, and change them as the way back decides.
 """
 
-from __future__ import annotations
-
 import shlex
 from dataclasses import dataclass
 from itertools import product

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The summary whether there is mail, from the servers' responses."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The end of a record: one line for each server and each database, also after a run that stopped."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from typing import Any

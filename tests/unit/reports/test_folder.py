@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The folder of the change record, and everything that can prevent writing to it."""
 
-from __future__ import annotations
-
 import errno
 import fcntl
 import json

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tasks that a plan leaves to an operator: they are due once their host has the update, not before."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.follow_up import planned_follow_up_tasks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import task_for

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Follow-up tasks are listed once, and those of earlier releases get their values."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

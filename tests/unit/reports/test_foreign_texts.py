@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A text of a server or of a survey neither forges a line of the output, nor stalls its filter."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.survey_answers import unknown_server_problem

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After an interruption, the record has the step that was cut off, and the checks on which the change began."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

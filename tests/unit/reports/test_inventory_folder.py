@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Two inventories that are run from one folder do not share a record, and one inventory keeps its own."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whoever has no mail has an open outage, and doubt removes no figure."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The last lines repeat neither their advice nor the operator's mistake."""
 
-from __future__ import annotations
-
 import shlex
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The last lines after a failed preflight check: they name it, and confirm nothing in anybody's name."""
 
-from __future__ import annotations
-
 import shlex
 import sys
 from collections.abc import Callable

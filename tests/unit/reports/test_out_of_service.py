@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers that a run has left out of service: every result names them, whatever is known about them."""
 
-from __future__ import annotations
-
 import json
 import os
 from pathlib import Path

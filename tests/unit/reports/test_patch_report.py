@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The report of missing updates for each server: as table, page, JSON and metrics."""
 
-from __future__ import annotations
-
 from datetime import date
 from pathlib import Path
 from typing import Any

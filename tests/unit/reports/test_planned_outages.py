@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The planned outages beside the measured ones, and what else the heads of the pages tell a change manager."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

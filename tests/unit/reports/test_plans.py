@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The approved plan: its origin, its data about the gates, and its persistence."""
 
-from __future__ import annotations
-
 import json
 import re
 import sys

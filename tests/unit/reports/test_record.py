@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The change record: results, outages, due tasks, and the page."""
 
-from __future__ import annotations
-
 import json
 import re
 from html.parser import HTMLParser

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Texts about going back to the previous version, and about due tasks."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

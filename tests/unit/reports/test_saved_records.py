@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The records of earlier releases are read whole, and in today's form. The files are frozen."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

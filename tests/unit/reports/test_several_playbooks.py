@@ -1,7 +1,5 @@
 """Each playbook of the collection has its own change record and summary, also if one command runs several."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

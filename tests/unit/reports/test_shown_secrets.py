@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An advised command shows no secret, and a report hides no name."""
 
-from __future__ import annotations
-
 import shlex
 
 import pytest

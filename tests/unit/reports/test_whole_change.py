@@ -1,7 +1,5 @@
 """The record claims only what it has seen, and the last one of a change shows all its runs."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -7,8 +7,6 @@ Members are numbers. A member can have its turn while no database is active on i
 has a copy, up to that member's limit of active databases. At the end all members are updated and all databases at home.
 """
 
-from __future__ import annotations
-
 import random
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Several updates in one run: the chain of each host, with its prerequisites first, in one turn."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Where a run asks for the Setups that have left no proof."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

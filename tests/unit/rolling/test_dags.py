@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Database availability groups: the fewest moves, one member at a time, and the same result after any interruption."""
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Edge Transport servers in a plan: one at a time in each site, in parallel with other servers, and their notices."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

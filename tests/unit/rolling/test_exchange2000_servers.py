@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans for servers of Exchange 2000 without a cluster: single servers, the suite, and front-ends one at a time."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

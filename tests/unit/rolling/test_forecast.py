@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The versions and owners that a plan hands to the rescue and to the checks before an outage."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

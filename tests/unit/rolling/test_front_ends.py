@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Front-ends before back-ends, single or in load-balanced sets, in the run or outside of it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

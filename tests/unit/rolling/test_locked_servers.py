@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The servers that a run claims: those that it puts into maintenance, and all that replace them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which servers a rerun's plan treats as interrupted, or as still to be checked. Both go before new ones."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preparation of Active Directory in a plan: it is the first step, on a server that is suited to it."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.expected_outages import manual_steps

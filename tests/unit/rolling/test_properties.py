@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Properties of plans for any cluster and any interruption: the rules hold, and the result is the same."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Facts of hosts, read from where ansible-core stores them, without combining all variables."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ansible.inventory.manager import InventoryManager

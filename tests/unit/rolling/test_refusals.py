@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Refused plans: each problem names its host and a remedy, and all problems are reported at once."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans from every moment at which a run can be interrupted: each continues from there to the same result."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans use a standby copy only with the operator's consent, and only where a database has no other target."""
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The other steps of a turn: limits on possible owners, interfering services, the connector, and the backup."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lanes and canaries: the order of turns in waves, for any estate."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hypothesis import given

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How long the roles let a member of a pool drain."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

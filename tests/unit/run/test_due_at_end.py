@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The work that is due on a host at the end of a run."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The setting of a server for which another one runs a task."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which plays of a user can follow a plan, and the lines that the others get."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

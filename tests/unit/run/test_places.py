@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Client Access servers of Exchange 2013 after the Mailbox servers of their site; modern servers behind balancers."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A front-end whose Setup is reported as failed leaves its pool again, but only beside a confirmed member."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which members of an Exchange 2003 pool return to service after its update has stopped."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Failed preflight checks are repeated only if the return of a DAG member may have cured all of them."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.filter.__internal.server_state import repeats_checks

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The failure of a topology's role in a user's play, and the host that ends the run."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The work that is due on a host between the plan and its update."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

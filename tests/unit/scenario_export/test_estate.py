@@ -6,8 +6,6 @@
 tests/lab/rehearsals/test_dress_rehearsal.py tests how well it matches them.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

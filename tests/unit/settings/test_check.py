@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Mistakes in settings: those of all hosts at once, each only once, with the nearest name and the place."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import (

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers outside of a run: the operator's statements about them, and which of them are front-ends."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.plugins.filter.__internal.run import (
     describe_excluded_hosts,
     of_hosts,

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The first inventory, made from Active Directory, whatever names are there."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

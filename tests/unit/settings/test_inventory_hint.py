@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reasons for an inventory without servers: Ansible cannot parse it, or the inventory group has another name."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

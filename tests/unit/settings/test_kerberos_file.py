@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The krb5.conf next to the inventory: it hides no domain controller, and a name from the directory adds no lines."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

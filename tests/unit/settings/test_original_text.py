@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Texts that Ansible reads as another type: a setting still gets the original text."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

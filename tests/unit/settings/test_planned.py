@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The settings of a user's play that may differ from those of the plan."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

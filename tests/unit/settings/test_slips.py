@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Restrictions that Ansible would ignore, and the ordinary commands that look like them."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The argument specs of exchange_roll: they are the only definition of settings, with which all others must agree."""
 
-from __future__ import annotations
-
 import importlib
 import re
 from collections.abc import Iterator

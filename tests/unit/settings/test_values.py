@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Values of settings: they are read by type, and a mistake is quoted as it was typed."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

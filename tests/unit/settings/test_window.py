@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A maintenance window that recurs means two moments for each run: those of the current window, or of the next one."""
 
-from __future__ import annotations
-
 import sys
 import time
 from contextlib import suppress

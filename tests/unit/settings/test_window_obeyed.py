@@ -6,8 +6,6 @@
 The run's side is the role's own expressions. The printed line is read back without the collection's parser.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime, timedelta
 from pathlib import Path

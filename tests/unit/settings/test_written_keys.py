@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The search for keys in a text of any format."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from hypothesis import given

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The mail settings, and how a mail reaches a real SMTP server or the local sendmail."""
 
-from __future__ import annotations
-
 import json
 import socket
 import ssl

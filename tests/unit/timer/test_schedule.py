@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The dates of the timers. ``tests/lab/timer/test_timer.py`` compares them with systemd's."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

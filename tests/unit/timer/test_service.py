@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The generated service sends a mail even if nothing of the installation works."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The units that a control node already has, and the files that the playbook ``timer`` may change."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from configparser import ConfigParser

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site learns how old its catalogue is, and where to look for what the catalogue does not know."""
 
-from __future__ import annotations
-
 import calendar
 import re
 from datetime import date

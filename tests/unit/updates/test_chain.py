@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The updates that a server still needs: gates and plans agree for any server and any list of updates."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The cumulative updates that a server can install next, their security updates, and obstacles to them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

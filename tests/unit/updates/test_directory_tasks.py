@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The follow-up task for a server whose old version Active Directory still shows."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preparation of domains after an update of May 2022 or later: command, rights and place for the operator."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The remaining preparation of Active Directory: commands, place, and the groups whose members may run them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

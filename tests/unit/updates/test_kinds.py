@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The table of update kinds, with the rollback texts for gate, plan and record."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

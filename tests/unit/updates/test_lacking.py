@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """For which servers apply fails after a plan whose steps all succeed."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Updates that are unknown or no longer available: each server gets the one that fits."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers that a run does not upgrade as far as the operator may expect: each is reported."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Verdicts by Microsoft's published builds, the fixes that a cumulative update takes away, and links."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

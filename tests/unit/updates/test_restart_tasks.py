@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The follow-up task for a server that was updated between two runs, and awaits its restart."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers on which an earlier run has begun: gates and plans agree about them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

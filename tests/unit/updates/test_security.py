@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The security update that a modern server still needs from a release: its own package, none, or a refusal."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The services that have to run after an update, and the list that a run saves for that."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

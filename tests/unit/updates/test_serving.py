@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The state of a server follows from what it shows. Its state files only say whose doing that is."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

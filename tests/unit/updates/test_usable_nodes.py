@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The nodes on which a virtual server can come online, the rescue's order of them, and the advice that follows."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

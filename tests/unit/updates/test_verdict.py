@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each server has one verdict: the table of its cases, and what the report and the advice make of it."""
 
-from __future__ import annotations
-
 import re
 from datetime import date
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """After each result of win_updates follows another call, a restart or the end, and no missing update ends well."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

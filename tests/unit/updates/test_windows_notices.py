@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An operator learns of each Windows update that is left out: as a notice, or as a follow-up task if in doubt."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

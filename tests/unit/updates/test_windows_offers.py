@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each update that Windows Update offers is selected, or has a reason why not."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A win_updates that cannot start its scheduled task is not blamed on the update source."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_calls import PAUSES, SEARCHED, Calls

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Updates that are task files or a restart: their entries, their plans, and what any update leaves to do."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A value in a printed command or setting reaches Ansible as the same text, and is not evaluated."""
 
-from __future__ import annotations
-
 import shlex
 
 import pytest

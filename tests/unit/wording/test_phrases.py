@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lists and counts within a sentence."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.counts import format_count
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.lists import (
     join_names,

@@ -7,8 +7,6 @@ A later release would be in the notices of every plan. conftest.py sets the vari
 file to the processes that tests start. tests/unit/exchange/test_monthly_update.py tests the later releases.
 """
 
-from __future__ import annotations
-
 import os
 from datetime import UTC, datetime
 from types import ModuleType

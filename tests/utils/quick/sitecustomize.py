@@ -8,8 +8,6 @@ hundred runs this saves minutes. The cache for templates is for tests only, beca
 from a vault. The file also applies last_release.py and without_forks.py.
 """
 
-from __future__ import annotations
-
 import gc
 import marshal
 import os
@@ -44,7 +42,7 @@ def kept(what: bytes, source: str | bytes, make: Callable[[], CodeType]) -> Code
     file = Path(sys.pycache_prefix or "", "collections", digest)
     try:
         code: CodeType = marshal.loads(file.read_bytes())
-    except (OSError, EOFError, ValueError, TypeError):
+    except OSError, EOFError, ValueError, TypeError:
         code = make()
         file.parent.mkdir(parents=True, exist_ok=True)
         new = file.with_name(f"{digest}.{os.getpid()}")

@@ -7,8 +7,6 @@ With ``TESTS_FORKS=no`` that holds for all tasks, so they run one at a time. Wit
 tasks and for Ansible's bookkeeping, and the servers are still worked on side by side.
 """
 
-from __future__ import annotations
-
 import os
 import runpy
 from contextlib import nullcontext, suppress

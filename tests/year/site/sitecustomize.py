@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Complete the faked clock of libfaketime 0.9.10 in the playbooks of a year, and load the caches of all tests."""
 
-from __future__ import annotations
-
 import os
 import runpy
 import select

@@ -7,8 +7,6 @@ A hook may run hours after the plan was compared with its approval. Changed task
 server. That takes the load balancer's own tasks, so the plan keeps a private copy of these for the time of the run.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from pathlib import Path

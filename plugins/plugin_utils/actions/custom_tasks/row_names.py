@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The names of custom tasks in a plan's content. Digests and saved plans contain them, so their words have to stay."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ...run.places import Place

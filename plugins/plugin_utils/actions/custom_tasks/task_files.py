@@ -6,8 +6,6 @@
 Nothing is run. The result has what can end a playbook, and a hash of each file and role for the plan's digest.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

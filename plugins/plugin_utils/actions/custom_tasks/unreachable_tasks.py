@@ -9,8 +9,6 @@ ansible-playbook, whose later workers are forks and inherit it. There the filter
 remaining custom tasks are skipped, and the next task of the collection fails.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any

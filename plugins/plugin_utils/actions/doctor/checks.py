@@ -6,8 +6,6 @@
 A finding has the id of its step, a title, a result, the text of what was observed (``seen``), and a remedy.
 """
 
-from __future__ import annotations
-
 import importlib
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence

@@ -7,12 +7,9 @@ So an answer in an unexpected form shows before the first maintenance window, an
 is left to the preflight checks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
-from typing import TypeVar
 
 from ...cmdlets.shell import ExchangeShell
 from ...exchange.catalogue.modern_exchange import EDGE, MAILBOX, TOOLS
@@ -40,8 +37,6 @@ from ...updates.versions import is_modern
 from ..mail_flow import Sender
 from ..mail_servers import read_mail_servers, with_health_mailbox
 
-T = TypeVar("T")
-
 TITLES = {
     "server_readings": "Reading Windows",
     "exchange_readings": "Reading Exchange",
@@ -64,7 +59,7 @@ class _Readings:
     remedy: str = ""
     stops_run: bool = False
 
-    def read(self, what: str, read: Callable[[], T], *, is_needed: bool = False) -> T | None:
+    def read[T](self, what: str, read: Callable[[], T], *, is_needed: bool = False) -> T | None:
         """Return the result of ``read``, or None after an error. ``is_needed``: a run cannot do without it."""
         try:
             return read()

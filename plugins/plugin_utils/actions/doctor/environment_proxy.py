@@ -7,8 +7,6 @@ Ansible's psrp and winrm send their requests to it [V, pypsrp's wsman.py and pyw
 own connection does not, so every other check can pass while the modules of ansible.windows fail.
 """
 
-from __future__ import annotations
-
 import warnings
 from contextlib import suppress
 from typing import Any
@@ -88,7 +86,7 @@ def _probe_proxy(url: str) -> str:
             answer = requests.post(
                 url, auth=lambda request: request, verify=False, timeout=_TIMEOUT, allow_redirects=False, stream=True
             )
-    except (requests.RequestException, ValueError):
+    except requests.RequestException, ValueError:
         return "cannot be reached, or does not connect to the server"
     with answer:
         return "" if answer.status_code == 401 else f"answers with HTTP {answer.status_code} in place of the server"

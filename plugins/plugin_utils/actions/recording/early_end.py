@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Give the record the last word when a run ends early. Ansible has no callback for that."""
 
-from __future__ import annotations
-
 import atexit
 import os
 import signal

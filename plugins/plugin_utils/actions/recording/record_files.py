@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Write the files of one playbook: its record, its plan, and its state for the timer's mail."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from ansible.utils.display import Display

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Follow the tasks that have no result yet, because a run may end in the middle of one."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ...reports.record.record import Record

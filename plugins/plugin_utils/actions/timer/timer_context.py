@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find the account, programs and settings with which a service runs the playbooks as this command does."""
 
-from __future__ import annotations
-
 import os
 import pwd
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The vault with the password for unattended runs, and the file with the vault's own password."""
 
-from __future__ import annotations
-
 import secrets
 import stat
 from dataclasses import dataclass

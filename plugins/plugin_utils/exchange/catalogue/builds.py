@@ -4,8 +4,6 @@
 
 """Products, builds and service pack levels of Exchange."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -7,8 +7,6 @@ Unambiguous variants are accepted: keys in other capitals, a number in quotes, K
 and ``check`` says what is expected.
 """
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -4,8 +4,6 @@
 
 """Fields of an entry in the catalogue of updates, and their validation. Pure."""
 
-from __future__ import annotations
-
 import re
 import string
 from collections.abc import Mapping

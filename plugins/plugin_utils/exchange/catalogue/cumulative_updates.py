@@ -4,8 +4,6 @@
 
 """Cumulative updates of Exchange 2013 and later as entries of the catalogue (data/cumulative_setup.yml)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from functools import cache

@@ -8,8 +8,6 @@ The setup of a newer update extends the schema, then changes the organisation, t
 each. The numbers only grow, even from one product to the next, so the highest number of each part counts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -11,8 +11,6 @@ The documents have these oddities [V, those of 2021 to 2026]:
 * A build may be wrong: November 2021 gives CU10 one of CU8.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

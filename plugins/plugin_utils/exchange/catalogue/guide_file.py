@@ -6,8 +6,6 @@
 Only dates, builds and KB numbers are read. Names and links are made from these, and are in the file for its readers.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict

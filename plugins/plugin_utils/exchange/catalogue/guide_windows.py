@@ -12,8 +12,6 @@ The documents have these oddities [V, those of 2023 to 2026]:
 * A build may have two dots in a row (October 2024), and a hotpatch that of the cumulative update (August 2023).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple

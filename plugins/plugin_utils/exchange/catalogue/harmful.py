@@ -4,8 +4,6 @@
 
 """Updates that harm Exchange: the built-in list (data/harmful_updates.yml), extended by custom catalogue files."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any

@@ -8,8 +8,6 @@ A short entry has a name such as ``exchange2000-kb123456``, and gets all default
 required key. It gains nothing that would change its steps or its digest, so the plan names what it lacks.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The table of the services of Exchange 5.5, 2000 and 2003."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import NotRequired, TypedDict
 

@@ -4,8 +4,6 @@
 
 """Catalogue of updates: the built-in data file with custom files merged over it, validated as a whole."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress

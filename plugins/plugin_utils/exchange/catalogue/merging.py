@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The one rule by which a catalogue entry is laid over another, or over the defaults of its kind."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Mapping
 from typing import Any

@@ -17,8 +17,6 @@ A package of Exchange that cannot be used is an error, and is never skipped in s
 update, and report success.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager

@@ -13,8 +13,6 @@ Microsoft signs every one of its programs, so a signature alone proves no update
   article is enough there. A package with neither needs its hash in a catalogue file.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from enum import IntEnum

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The registry values in which Exchange 2013 and later save who has requested the state of a server component."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

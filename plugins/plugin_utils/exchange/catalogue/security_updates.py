@@ -4,8 +4,6 @@
 
 """Security updates of Exchange 2013 and later as entries of the catalogue (data/security_updates.yml)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import cache

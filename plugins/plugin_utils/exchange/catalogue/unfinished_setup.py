@@ -12,8 +12,6 @@ description of Exchange 2007]. Then two of these three signs are the proof, beca
 * Setup's log shows an upgrade that has not been completed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 

@@ -9,8 +9,6 @@
 exchange/data/attributes.yml lists the attributes and their kinds, which ``hosts/typed_fields`` explains.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -7,12 +7,10 @@
 Each domain controller is read for itself, because replication may not have reached it yet.
 """
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Callable, Mapping, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from ...formats.directory import Domain, DomainController, LostMailboxes, Replication
 from ...formats.host import DirectoryServer
@@ -29,7 +27,6 @@ with contextlib.suppress(ImportError):  # `Directory` says so
 
     from .ldap_connection import LdapConnection, escape_filter_value, permissions_only
 
-T = TypeVar("T")
 
 # V: MS-ADTS (classes of a domain controller, serverReference, fSMORoleOwner). The settings of a read-only domain
 # controller have another category, and Exchange does not use it.
@@ -405,7 +402,7 @@ def _other_domain_preparation(
     return domain or {"exchange": None, "number": None, "hardened": None, "problem": problem}
 
 
-def _read_from_first(controllers: Sequence[Forest], read: Callable[[Forest], T]) -> tuple[T | None, str]:
+def _read_from_first[T](controllers: Sequence[Forest], read: Callable[[Forest], T]) -> tuple[T | None, str]:
     """Return the result from the first domain controller of a domain that responds, or None and the reason."""
     problem = "none of its domain controllers is known"
     for other in controllers[:_MAX_CONTROLLERS_TRIED]:

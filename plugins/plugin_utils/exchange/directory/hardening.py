@@ -7,8 +7,6 @@
 An update alone does not fix this vulnerability. Setup must also prepare every domain with Exchange's objects once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from uuid import UUID
 

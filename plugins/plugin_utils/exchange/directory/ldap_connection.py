@@ -7,8 +7,6 @@ sansldap packs and parses the messages, and leaves the network to this module. R
 not followed, so that no logon goes to a server that the operator has not named.
 """
 
-from __future__ import annotations
-
 import re
 import socket
 import ssl
@@ -156,7 +154,7 @@ class LdapConnection:
         try:
             self._session.unbind()
             self._send()
-        except (OSError, sansldap.LDAPError, SpnegoError):
+        except OSError, sansldap.LDAPError, SpnegoError:
             pass
         self._socket.close()
 

@@ -3,11 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Errors of domain controllers: each cause has a sentence of its own, with its remedy."""
 
-from __future__ import annotations
-
 import re
 import socket
-from typing import TYPE_CHECKING
+
+lazy from sansldap import LDAPResult
 
 from ...hosts import certificates, tls_probe
 from ...hosts.errors import HostError, PasswordRefused
@@ -15,9 +14,6 @@ from ...hosts.kerberos_packages import kerberos_install_remedy
 from ...hosts.typed_fields import NotKnown
 from ...hosts.winrm.kerberos_errors import cause, is_unusable_account
 from ..catalogue.builds import load_data
-
-if TYPE_CHECKING:
-    from sansldap import LDAPResult
 
 _NO_TLS_PHRASES = ("WRONG_VERSION_NUMBER", "PACKET_LENGTH_TOO_LONG", "RECORD_LAYER")
 _TLS_PORTS = (636, 3269)

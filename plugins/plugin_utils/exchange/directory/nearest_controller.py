@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The domain controller that a server of the domain would use."""
 
-from __future__ import annotations
-
 import re
 
 from ...hosts.console.commands import command

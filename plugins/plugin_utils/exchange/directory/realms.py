@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Realms of a forest for Kerberos: the domains with their controllers, and the name of the account there."""
 
-from __future__ import annotations
-
 import contextlib
 from typing import Any
 

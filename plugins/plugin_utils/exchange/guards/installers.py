@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Let every installer end before a server with Exchange 2013 or later is restarted, or its services are started."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 

@@ -7,13 +7,10 @@ Exchange's cmdlets may be down after an update. What only they could tell is the
 user's task on a member that is not drained.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from contextlib import AbstractContextManager, suppress
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TypeVar
 
 from ...cmdlets.shell import ExchangeShell
 from ...dag.dead_partner import IF_QUORUM_STAYS_LOST
@@ -40,8 +37,6 @@ SERVICES = (CLUSTER_SERVICE, REPLICATION_SERVICE)
 _QUORUM_TIMEOUT = 300.0
 """Seconds for a Cluster service that an installer has just started, or for another member that is restarting."""
 _QUORUM_REMEDY = "Check the cluster with Get-ClusterNode, and bring the other members and the witness back."
-
-T = TypeVar("T")
 
 
 @dataclass
@@ -222,7 +217,7 @@ class OutageGuard:
 
         return self._ask_exchange(read)
 
-    def _ask_exchange(self, read: Callable[[ExchangeShell], T]) -> T | None:
+    def _ask_exchange[T](self, read: Callable[[ExchangeShell], T]) -> T | None:
         """Return what the cmdlets say, or None if they do not work. After a failure they are not tried again."""
         if self._cmdlet_problem:
             return None

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Keep the last working front-end in a pool whose members are updated one at a time, as with Exchange 2000."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from ...formats.host import Exchange, ServiceFacts

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decide whether a server with Exchange 2013 or later may return to service, from what it shows now."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ SMB 1 does not encrypt, so a file with a password is refused. Another key may st
 content is shown, not even its plain hash. Its bytes are copied as they are, whatever their encoding.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import shlex

@@ -8,8 +8,6 @@ file, because the server itself shows whether its installer has broken off (``br
 rules are in docs/development/design.md, under "An operator's Setup".
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from ...formats.host import Exchange

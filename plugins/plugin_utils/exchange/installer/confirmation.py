@@ -7,8 +7,6 @@ The file is written before Setup. The installer's own proof deletes it (``setup_
 counts only while the server shows the new version (``unfinished_setups``).
 """
 
-from __future__ import annotations
-
 from ...formats.update import Update
 from ...hosts.errors import Refused
 from ...hosts.session import Session

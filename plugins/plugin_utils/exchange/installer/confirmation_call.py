@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Ask the operator how the Setups have ended that left no proof, and save a failure that he reports."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ...formats.host import Exchange, UnconfirmedSetup

@@ -7,8 +7,6 @@
 The exit code does not show what went wrong, and is 0 even if an older setup has run [V, Microsoft's support pages].
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...formats.host import Exchange

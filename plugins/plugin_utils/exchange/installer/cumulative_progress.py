@@ -4,8 +4,6 @@
 
 """Progress of a running setup of Exchange 2013 or later, from its log."""
 
-from __future__ import annotations
-
 from ...hosts.errors import CommandFailed, Unreadable
 from ...hosts.session import Session
 from ...updates.setup_log import COMPONENT_PHRASE, FIRST_LINE_PHRASE, LOG_PATH, read_setup_log

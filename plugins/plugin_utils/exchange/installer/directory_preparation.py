@@ -8,8 +8,6 @@ setup that is running, or with waiting for replication. Setup is started again o
 it does what is missing [V, Microsoft's document on preparing Active Directory].
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TypedDict
 

@@ -7,8 +7,6 @@ If a host cannot compute hashes, the whole package is read back. That takes minu
 interrupted. So a package on the host's own disk is copied to the update's folder now, and that copy is proved.
 """
 
-from __future__ import annotations
-
 from ...formats.host import StagedPackage
 from ...formats.states import BUSY_PHASES
 from ...formats.update import Update

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The pause of an Edge Transport server at a prompt for Setup, which a restart ends."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from ...formats.host import Exchange

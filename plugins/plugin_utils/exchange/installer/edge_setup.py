@@ -6,8 +6,6 @@
 The same is true for a computer with only the management tools, whose administrators may be local accounts.
 """
 
-from __future__ import annotations
-
 from ...formats.update import Update
 from ...hosts.console.job_starter import SYSTEM
 from ...updates.kinds import Kind

@@ -6,8 +6,6 @@
 Windows stores the password of an account as long as its scheduled task exists, and only a run deletes that task.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 

@@ -8,8 +8,6 @@ Only the file's existence counts. It is named after the version, so that a run w
 service pack makes it void. It does not expire: only a successful Setup or an operator deletes it.
 """
 
-from __future__ import annotations
-
 from ...formats.host import Exchange
 from ...formats.update import Update
 from ...hosts.caller import Expected

@@ -7,8 +7,6 @@
 ``job_install`` and ``manual_install`` have these steps for a command and for an operator. ``attempt`` has the verdict.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import NotRequired

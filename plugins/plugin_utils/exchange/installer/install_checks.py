@@ -4,8 +4,6 @@
 
 """Checks before an update's installer starts: the update is for the host, and nothing prevents its installation now."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...formats.cluster_node import NodeReport

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How long a run waits for an installation, unless the site or the task has chosen a timeout."""
 
-from __future__ import annotations
-
 from contextlib import AbstractContextManager, nullcontext
 
 from ...formats.update import Update

@@ -4,8 +4,6 @@
 
 """Installer of an update on a host, with everything that follows from its entry in the catalogue."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import cached_property
 

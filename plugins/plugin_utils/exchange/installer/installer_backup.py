@@ -7,8 +7,6 @@
 The kind of update determines what it needs (``updates/kinds.py``).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 

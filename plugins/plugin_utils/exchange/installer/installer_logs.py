@@ -4,8 +4,6 @@
 
 """The logs of installers: where they are, and what is new in them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...formats.update import Update

@@ -8,8 +8,6 @@ A hotfix of the SMS-Installer kind returns to the prompt long before it has fini
 has ended, and check the result then [V, KB 257946]. Its exit code proves nothing.
 """
 
-from __future__ import annotations
-
 from ...formats.host import Exchange
 from ...formats.update import Update
 from ...hosts.lost_contact import CONNECTION_ERRORS

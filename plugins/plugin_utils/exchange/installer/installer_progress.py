@@ -4,8 +4,6 @@
 
 """Progress messages while an installer runs."""
 
-from __future__ import annotations
-
 from ...formats import run_clock
 from ...hosts.session import Session
 from ...hosts.wait import ProgressReporter

@@ -8,8 +8,6 @@ The .exe has no switch against that. The restart may end the job before it has s
 ahead when it has.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import replace
 

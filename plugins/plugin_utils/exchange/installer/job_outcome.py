@@ -7,8 +7,6 @@
 Installers are evaluated by ``outcome``, the setup of Exchange 2013 and later by ``cumulative_outcome``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 

@@ -6,8 +6,6 @@
 The server has the update, so no run repeats Setup. It still needs its restart, and somebody has to read the log.
 """
 
-from __future__ import annotations
-
 from ...formats.host import Exchange, Installation
 from ...formats.states import ENDED_PHASES
 from ...hosts.jobs import JobState

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Mail scanners that run until Setup begins, because mail flows while an operator is awaited. Up to Exchange 2003."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from ...formats.states import ACTIVE_STATES, StartType

@@ -4,8 +4,6 @@
 
 """An update whose setup an operator runs: the call, and the check of the result."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace

@@ -7,8 +7,6 @@ A service pack has its own (``failed_setup``). Every other mark is ``IN_USE_FILE
 files that were in use, or has one sentence. A Setup that succeeds deletes a mark, and so may a person.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

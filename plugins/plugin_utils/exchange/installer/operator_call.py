@@ -8,11 +8,9 @@ It is shown on the terminal, and on the server itself in ``WAITING-FOR-OPERATOR.
 reports that in a file on the server or next to the change record. Then the run stops waiting.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import NotRequired, Protocol, TypedDict, TypeVar
+from typing import NotRequired, Protocol, TypedDict
 
 from ...formats import run_clock
 from ...hosts.caller import Caller
@@ -25,8 +23,6 @@ from ...hosts.session import Session
 from ...hosts.timeouts import at_least
 from ...wording.durations import format_wait
 from .preparations import MailStaysOffline, Preparations
-
-T = TypeVar("T")
 
 WAITING_FILE = "WAITING-FOR-OPERATOR.txt"
 FAILED_FILE = "FAILED.txt"
@@ -163,7 +159,7 @@ def stop_if_call_only(operator_options: OperatorOptions | None) -> None:
         raise NoOperatorNeeded
 
 
-def wait_for_operator(
+def wait_for_operator[T](
     session: Session,
     call: Call,
     folder: str,

@@ -4,8 +4,6 @@
 
 """Outcome of an installation: exit code, log and version must agree. Pure."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace

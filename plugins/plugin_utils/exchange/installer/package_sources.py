@@ -7,8 +7,6 @@ A network logon has no credentials for a second host, so a server cannot read a 
 But the computer that offers the share can read its own files, and so can the control node.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Sequence
 from pathlib import Path

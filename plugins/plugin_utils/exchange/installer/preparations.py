@@ -7,8 +7,6 @@ It acts once for each restart, and never at an ordinary check: an operator or Se
 Windows responds before its services have started, so a preparation stays due over several checks of the wait.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
@@ -90,7 +88,7 @@ class Preparations:
             return True
         try:
             return preparation.is_ready()
-        except (CommandFailed, Unreadable):
+        except CommandFailed, Unreadable:
             return False
 
     def _repeat(self, preparation: Preparation, warn: Callable[[str], None]) -> None:
@@ -145,7 +143,7 @@ class RestartAfterSilence:
         session = self._session
         try:
             uptime = read_uptime(session, session.boot_time())
-        except (CommandFailed, Unreadable):
+        except CommandFailed, Unreadable:
             # The service that returns the boot time starts later than the logon.
             return
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Restarts that an installer has asked for, and that no step of a plan makes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ...formats.results import FollowUp

@@ -7,8 +7,6 @@ What is specific to a setup, such as its proof and its messages, belongs to the 
 instead of a job, see ``operator_call``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 
 from ...formats.states import ENDED_PHASES, UNSTARTED_PHASES

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The call for an operator to run the Setup of an update, and the advice if it has no result in time."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 

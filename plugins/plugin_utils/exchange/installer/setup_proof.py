@@ -10,8 +10,6 @@ event comes, or a person deletes the mark, unless mail is offline (``setup_watch
 can be full, and no source shows an event for Exchange 5.5 or 2000.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -8,8 +8,6 @@ node [V, KB 328839]. On Server 2003 the console is session 0, and Remote Desktop
 cannot [V, KB 278845]. If the session of the setup is unknown, the server is restarted.
 """
 
-from __future__ import annotations
-
 from ...formats.host import Exchange
 from ...hosts.process_names import running
 from ...hosts.session import Session

@@ -4,8 +4,6 @@
 
 """Known problems of setups of Exchange 2013 and later, recognised from the log, with their remedies. Pure."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from functools import cache
 from typing import Required, TypedDict

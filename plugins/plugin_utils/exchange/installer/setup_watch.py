@@ -7,8 +7,6 @@ That is the call, or the last later moment at which the server lacked the update
 try counts, and a restart before Setup does not replace the one after it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace

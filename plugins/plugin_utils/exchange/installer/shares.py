@@ -8,11 +8,8 @@ If the password would be in a file on the host, the control node reads the share
 (``Session.open_share_on_control_node``).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
-from typing import TypeVar
 
 from ...hosts.console.commands import Raw, command, quote, secret
 from ...hosts.errors import (
@@ -25,8 +22,6 @@ from ...hosts.errors import (
     refuses_password,
 )
 from ...hosts.session import Session, explain
-
-T = TypeVar("T")
 
 SHARE_PATH_PATTERN = re.compile(r"^(\\\\[^\\]+\\[^\\]+)(?:\\.*)?$")
 WITHOUT_SHARE_ACCOUNT = "put the package on the control node"
@@ -87,7 +82,7 @@ class OpenedShare:
             open_share(self._session, self._share, *self._account)
             self._shell = self._session.shell
 
-    def read(self, action: Callable[[], T]) -> T:
+    def read[T](self, action: Callable[[], T]) -> T:
         """Return what ``action`` returns. It reads the share, or copies from it.
 
         If the shell was replaced meanwhile, neither a result nor an error says anything about the share. Then the share
@@ -97,7 +92,7 @@ class OpenedShare:
             self._reopen_if_lost()
             try:
                 result = action()
-            except (CommandFailed, Refused):
+            except CommandFailed, Refused:
                 if not self._is_lost:
                     raise
             else:

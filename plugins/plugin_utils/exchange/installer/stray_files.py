@@ -8,8 +8,6 @@ package and the files of the run. Any other file is removed and reported. That d
 belongs to the run and the server is already out of service. If a file cannot be removed, the installer is not started.
 """
 
-from __future__ import annotations
-
 from ...formats.update import Update
 from ...hosts.console.commands import Raw, command, quote
 from ...hosts.errors import CommandFailed, Unreadable
@@ -86,7 +84,7 @@ def _has_room(session: Session, size: int, copy: str) -> bool:
     """Return whether a copy leaves enough room for the installation. If that cannot be read, the copy is tried."""
     try:
         free = session.free_space(copy[:2])
-    except (CommandFailed, Unreadable):
+    except CommandFailed, Unreadable:
         return True
     needed = _ROOM_IN_PACKAGES * size
     return free is None or free + (session.file_size(copy) or 0) >= needed

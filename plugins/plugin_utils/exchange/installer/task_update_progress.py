@@ -6,8 +6,6 @@
 The entry stays until the whole run is complete, so that a rerun leaves out the servers that are finished.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...formats.articles import Article, Offer

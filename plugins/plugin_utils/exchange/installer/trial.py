@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests of what an installer will need on a host, made while all services run. They leave nothing behind."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ...formats.host import AccountTrial, SourceFile
@@ -39,7 +37,7 @@ def log_on(session: Session, account: str, password: str, updates: Iterable[Upda
     result: AccountTrial = {"name": account, "file": file, "problem": "", "remedy": "", "exit_code": None}
     try:
         trial = session.starter(session.run_folder, _TASK).log_on(to_down_level_name(session, account), password, file)
-    except (ReadOnlyViolation, Unreachable):
+    except ReadOnlyViolation, Unreachable:
         raise
     except HostError as error:
         failure: AccountTrial = {
@@ -66,7 +64,7 @@ def shared_files(session: Session, updates: Iterable[Update], user: str | None, 
             continue
         try:
             source_file = _read_shared(session, update["package"], path, user, password)
-        except (ReadOnlyViolation, Unreachable):
+        except ReadOnlyViolation, Unreachable:
             raise
         except HostError as error:
             output = " ".join(str(error.details.get("output") or "").split())

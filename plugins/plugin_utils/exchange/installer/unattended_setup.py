@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command lines of an installer's job, and what they need on the server besides the package."""
 
-from __future__ import annotations
-
 from ...hosts.errors import Refused
 from ...hosts.session import Session
 from ...updates.unattended import command_problem, has_command

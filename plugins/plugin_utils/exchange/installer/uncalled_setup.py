@@ -7,8 +7,6 @@ An operator may have gone ahead, or a tool such as WSUS. Nothing says where that
 judged, and the server is not marked. It gets its restart, and a follow-up task.
 """
 
-from __future__ import annotations
-
 from ...formats.host import Exchange, HostFacts
 from ...formats.results import FollowUp
 from ...formats.update import Update

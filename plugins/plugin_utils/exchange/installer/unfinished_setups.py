@@ -6,8 +6,6 @@
 They count whatever updates a run has, so that nothing is installed on top of them. Nothing is changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 

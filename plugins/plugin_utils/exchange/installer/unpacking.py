@@ -7,8 +7,6 @@ It is made while the server is in service, and saves where update.exe appears. I
 installation unpacks the proved package again.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Sequence

@@ -4,8 +4,6 @@
 
 """Known problems of virtual servers, recognised by event log, exit codes and output of programs (KB 328839)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass

@@ -8,8 +8,6 @@ could bring the databases straight back. The member's own policy is saved in the
 maintenance mode takes it over.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...cmdlets.shell import ExchangeShell

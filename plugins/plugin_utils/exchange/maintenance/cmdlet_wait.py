@@ -7,18 +7,13 @@ After a restart, IIS may need minutes until it serves remote PowerShell, and a d
 night. Giving up restores nothing, because the rescue needs the same cmdlets.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import TypeVar
 
 from ...cmdlets.cmdlet_errors import NoAnswer, may_be_temporary
 from ...hosts.errors import HostError, WaitTimeout, sentence
 from ...hosts.session import Session
 from ...wording.durations import format_wait
-
-T = TypeVar("T")
 
 TIMEOUT = 1800.0
 """Seconds for each server, which all tasks of a run share."""
@@ -37,7 +32,7 @@ class CmdletWait:
     before_retry: Callable[[], object] = lambda: None
     has_waited: bool = False
 
-    def run(self, cmdlets: Callable[[], T]) -> T:
+    def run[T](self, cmdlets: Callable[[], T]) -> T:
         """Return the result of repeatable ``cmdlets``, and retry them after an error that may be temporary.
 
         Raises their last error when the time is over.
@@ -51,7 +46,7 @@ class CmdletWait:
                 raise _after_timeout(error) from None
             return self._retry(cmdlets, error)
 
-    def _retry(self, cmdlets: Callable[[], T], last_error: HostError) -> T:
+    def _retry[T](self, cmdlets: Callable[[], T], last_error: HostError) -> T:
         session = self.session
         used_seconds = self._used_seconds()
         seconds_left = TIMEOUT - used_seconds

@@ -7,8 +7,6 @@ A shell of Exchange 2013 shows only the name of a type for each request [V, expo
 shell through which a newer server is read, so the form of the answer decides, and never a version.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from ...cmdlets import values
@@ -34,7 +32,7 @@ def read_registry(session: Session) -> ComponentStates | None:
     """Return all requests in the registry of a server, or None if it cannot be read."""
     try:
         keys = session.registry_read(trees=[STATES_KEY]).tree(STATES_KEY) or {}
-    except (Refused, Unreadable):
+    except Refused, Unreadable:
         return None
     return {
         spelled_as_in(component, (*MAINTENANCE_COMPONENTS, *SETUP_COMPONENTS)): by_requester(

@@ -7,8 +7,6 @@ Each requester has an entry of its own, and any state other than active wins [V]
 under the name of its requester.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache, partial

@@ -8,8 +8,6 @@ after the update. Differences are reported, but no file is restored, because the
 state file says for which update the copy was made: if its setup failed, the files from before the first attempt count.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 
@@ -114,7 +112,7 @@ def find_settings_lost_in_setup(session: Session) -> list[FollowUp]:
             for name, message in _describe_changed_files(session, backup_folder, exchange_folder).items()
         ]
         _write_state_file(session, state_file["update"], state_file["build"], is_reported=True)
-    except (Unreachable, ConnectionLost):
+    except Unreachable, ConnectionLost:
         raise
     except HostError as error:
         return [

@@ -7,8 +7,6 @@ Comments, white space, the order of elements and the encoding do not count. Valu
 include machine keys and passwords.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator

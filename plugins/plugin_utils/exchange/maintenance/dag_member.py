@@ -8,8 +8,6 @@ databases away, and make another member the primary active manager. Afterwards t
 order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace

@@ -10,8 +10,6 @@ In the facts, ``held`` are the components of a member that are in maintenance mo
 interval of the automatic failback.
 """
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Status of databases at the end of a run: where each is active, whether it is mounted, its healthy copies."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import TypedDict
 
@@ -39,7 +37,7 @@ def read(shell: ExchangeShell, servers: Collection[str]) -> dict[str, DatabaseSt
     try:
         listed = shell.read("Get-MailboxDatabase")
         copies = dags.copies(shell)
-    except (CmdletFailed, Unreadable):
+    except CmdletFailed, Unreadable:
         if not servers:
             raise
         listed, copies = _read_by_name(shell, servers)

@@ -7,8 +7,6 @@ An installer stops and disables services, and leaves them so if it fails [V]. Th
 services were disabled on purpose. Therefore this is done only if an operator asks for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...formats.states import ServiceState, StartType
@@ -88,7 +86,7 @@ def start_services(session: Session, deferred: DeferredErrors) -> tuple[service_
     try:
         snapshot = snapshot_or_defaults(session)
         return snapshot, snapshot.start()
-    except (Refused, ReadOnlyViolation, Unreachable):
+    except Refused, ReadOnlyViolation, Unreachable:
         raise
     except HostError as error:
         # No error here keeps a server out of service, not even if WMI does not start.

@@ -12,8 +12,6 @@ the components that Setup had left offline, is always empty here: only a cmdlet 
 them, and an offline server counts as one that accepts no mail [I, from Mailbox servers].
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Final

@@ -6,8 +6,6 @@
 The server already has its update, so the next run would find nothing to do if it only read the build.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime

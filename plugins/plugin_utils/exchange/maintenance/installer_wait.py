@@ -7,8 +7,6 @@ An installer that may be Exchange's keeps the server out of service until it end
 short time, if all services of Exchange run. No installer allows a restart.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass

@@ -16,8 +16,6 @@ update is installed while it runs. So is the service of a cluster resource: the 
 failure, and move its group.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from typing import TypeGuard

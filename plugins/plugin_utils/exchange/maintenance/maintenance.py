@@ -14,8 +14,6 @@ that it has been restarted in the state Draining, and ``offline`` that all steps
 In a result, ``by_hand`` are the commands that end maintenance mode, and ``due`` the follow-up tasks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Any
 

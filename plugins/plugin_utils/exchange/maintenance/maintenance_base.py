@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Common base of the beginning and the end of maintenance: one server with Exchange 2013 or later."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
@@ -97,7 +95,7 @@ class MaintenanceBase:
         """Mailbox server as Exchange reports it, or None for a server without databases."""
         try:
             return self.shell.one("Get-MailboxServer", Identity=self.name)
-        except (CmdletFailed, NotKnown):
+        except CmdletFailed, NotKnown:
             if self.session.services([REPLICATION_SERVICE]):
                 raise
             return None  # a Client Access server, which that cmdlet does not know

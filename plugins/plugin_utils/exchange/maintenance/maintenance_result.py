@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The result of putting a server of any role into maintenance mode, or taking it out."""
 
-from __future__ import annotations
-
 from ...formats.results import Result
 
 

@@ -7,8 +7,6 @@ Nothing is changed. The services may run while the server refuses all users. The
 the state file of a run if Exchange cannot be queried.
 """
 
-from __future__ import annotations
-
 from typing import NotRequired, TypedDict
 
 from ...cmdlets.shell import ExchangeShell

@@ -7,8 +7,6 @@ It serves no users, so nothing is taken out of service. Services that an install
 programs, such as the web server of a monitoring program, and are started again afterwards.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

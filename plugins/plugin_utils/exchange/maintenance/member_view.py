@@ -11,8 +11,6 @@ A member that has only drained a component shows nothing there. The caller has t
 before anything is restarted or paused: see ``Membership.members_in_maintenance``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ...cmdlets.result_fields import Answer

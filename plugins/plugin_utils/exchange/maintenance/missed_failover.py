@@ -11,8 +11,6 @@ But once its block is cleared, Exchange may activate a copy by itself [V, Micros
 lose as many log files as the server's AutoDatabaseMountDial allows. No source says how soon.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field

@@ -16,8 +16,6 @@ Out of the rotation means three things, so that a restart during an update canno
 The original value is saved on the host before it is changed, and restored when the host joins.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

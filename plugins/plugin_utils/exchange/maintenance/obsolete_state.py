@@ -10,8 +10,6 @@ The start of transport is the last act of a return, and follows the last request
 two leaves a maintenance that looks ended. That transport is the run's to start, at any age.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field

@@ -7,8 +7,6 @@ A Setup that fails, or is cancelled after its prerequisite check, leaves its req
 mail flows [V, mellositmusings.com, 9 April 2016; practical365.com].
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from ...formats.components import SETUP_REQUESTER, ComponentStates, offline_requesters

@@ -4,8 +4,6 @@
 
 """Restore services at once if the next step cannot be done."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 
 from ...formats.state_files import SavedService

@@ -11,8 +11,6 @@ can be read then. The mark counts only while that service runs, because a crash 
 run starts WMI, and checks the processes before it enables any other service.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from contextlib import suppress

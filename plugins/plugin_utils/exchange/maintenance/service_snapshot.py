@@ -12,8 +12,6 @@ afterwards which do not run. Services that did not run before are not waited for
 Nothing is enabled or started under an installer that may be Exchange's: it may have disabled the services itself.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass

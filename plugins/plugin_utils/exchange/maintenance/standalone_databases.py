@@ -7,8 +7,6 @@ Databases with copies are moved by their DAG. Recovery databases serve no users,
 dismounted before stays dismounted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 

@@ -6,8 +6,6 @@
 sc.exe removes that delay when it sets a service to "auto" [R]. Therefore the delay is saved next to the start type.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import cast
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read all DAGs of an organization, so that a broken one does not hide the others."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
@@ -54,7 +52,7 @@ def read_all_dags(
     """Return the DAGs that can be read, and the others. For the arguments, see ``read_dags``."""
     try:
         return read_dags(shell, [], dead, component_rows), []
-    except (CmdletFailed, Unreadable):
+    except CmdletFailed, Unreadable:
         members_by_dag = _read_members(shell)
         if not members_by_dag:
             raise
@@ -81,5 +79,5 @@ def _read_witness(shell: ExchangeShell, dag: str) -> str | None:
     """Return the witness server of a DAG without asking for its status, or None if that fails."""
     try:
         return short(shell.one("Get-DatabaseAvailabilityGroup", Identity=dag)["WitnessServer"])
-    except (CmdletFailed, Unreadable):
+    except CmdletFailed, Unreadable:
         return None

@@ -7,8 +7,6 @@ Exchange hides cmdlets that no management role of the account includes. Otherwis
 server is half out of service.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...cmdlets.cmdlet_errors import NO_SUCH_CMDLET, CmdletFailed

@@ -7,8 +7,6 @@ Every server logs a few more of its own after each start, but not during the day
 start show what is normal there, in addition to the day before an update.
 """
 
-from __future__ import annotations
-
 import textwrap
 from collections import Counter
 from collections.abc import Iterable, Mapping

@@ -4,8 +4,6 @@
 
 """Exchange on a host: product, level and hotfixes, and its version of Windows."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 

@@ -7,8 +7,6 @@ Exchange keeps a health mailbox for each database copy, and nobody reads it [V, 
 Monitoring Mailboxes"]. That it takes mail from anybody is [U]. If it does not, the test before the update shows that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ Each protocol has such a page, which needs no logon. It returns ``200 OK`` while
 unavailable while its component is out of service [V, Microsoft's posts on load balancing Exchange 2013 and later].
 """
 
-from __future__ import annotations
-
 import http.client
 import ssl
 from collections.abc import Iterable, Mapping

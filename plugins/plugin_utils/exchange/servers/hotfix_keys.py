@@ -8,8 +8,6 @@ reg.exe prints all of these keys in one round trip. Over RPC each name takes one
 updates, each with a key for every file. So that channel reads only names, and only those that its caller needs.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator
 from functools import cache

@@ -8,8 +8,6 @@ the mailbox's database logs its delivery, so the message is followed from server
 Microsoft's "Message tracking"].
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field

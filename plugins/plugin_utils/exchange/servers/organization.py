@@ -3,14 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An organisation of Exchange 2013 and later, as its own cmdlets report it, and the problems in it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 from functools import partial
 from itertools import count
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
@@ -52,7 +50,6 @@ _SERVERS_PER_PROGRESS_LINE = 10
 WARN_DAYS = 30
 """A certificate is a problem from this number of days before its end, when the new one should be ordered."""
 
-T = TypeVar("T")
 Problem = dict[str, str]
 
 
@@ -140,7 +137,7 @@ def _read_aspects(
     return server, problems
 
 
-def _read_or_report(read: Callable[[], T], what: str, problems: list[Problem]) -> T | None:
+def _read_or_report[T](read: Callable[[], T], what: str, problems: list[Problem]) -> T | None:
     """Return the result of ``read``, or None after an error, which is only added to ``problems``."""
     try:
         return read()

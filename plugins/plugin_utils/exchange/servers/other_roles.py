@@ -4,8 +4,6 @@
 
 """Find what a computer does besides Exchange, all of which stops during a restart."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from fnmatch import fnmatchcase
 

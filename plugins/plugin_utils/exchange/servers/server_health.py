@@ -7,8 +7,6 @@ Each aspect maps a thing to its problem, or to "" if it is healthy. Therefore on
 was wrong before an update, and what has been wrong since.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field

@@ -6,8 +6,6 @@
 Since Exchange 2013 the end of maintenance mode starts them (``service_snapshot``). Earlier versions have no such mode.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace

@@ -9,8 +9,6 @@ databases that can take hours, during which the service is start_pending althoug
 normal, so there is a separate timeout for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 

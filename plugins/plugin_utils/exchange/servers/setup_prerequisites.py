@@ -10,8 +10,6 @@ in Microsoft's blog on setup]. Everything is read by reg.exe and ``dir``, in one
 (``queries_to_prefetch`` for ``ask_ahead``).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from xml.etree import ElementTree as ET

@@ -7,8 +7,6 @@ A later run may only have the plan's digest, because the remaining plan has anot
 first run is elsewhere. The digest proves the stored text, whoever has written it.
 """
 
-from __future__ import annotations
-
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
 from .json_files import path_of, read_json, remove_json, write_json

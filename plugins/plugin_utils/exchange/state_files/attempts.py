@@ -7,8 +7,6 @@ The first line has the boot stamp of Windows, and each further line is ``name: v
 written only the first line, which says that a restart may be due.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Literal, get_args

@@ -13,8 +13,6 @@ the node, but when a virtual server first comes online on it. The state file is 
 update in which that happens. If that fails, the state file stays incomplete until a later run gets to that point.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any, TypeGuard

@@ -7,8 +7,6 @@ They are identified by name, and ``path_of`` returns their path. Files of an ear
 there, if their owner and rights can be trusted, until they are written again or removed.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping
@@ -85,7 +83,7 @@ def parse_object(text: str) -> dict[str, Any] | None:
     try:
         content = json.loads(text) if len(text) <= MAX_CHARACTERS else None
         return content if isinstance(content, dict) and _is_within_depth(content, MAX_DEPTH) else None
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

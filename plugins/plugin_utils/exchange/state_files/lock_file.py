@@ -9,8 +9,6 @@ renews the file as a heartbeat. After ``HEARTBEAT_TIMEOUT`` seconds without one,
 its process is known to have ended, or its control node to have restarted.
 """
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Callable, Mapping

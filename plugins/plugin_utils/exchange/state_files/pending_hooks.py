@@ -7,8 +7,6 @@ An entry is the place of a hook, followed by the key of an update or the number 
 ``after_installation KEY``. It is written before the work that the hook follows, and removed after its success.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from ...hosts.errors import Unreadable

@@ -6,8 +6,6 @@
 Without it, every run would restart the server for them. It counts only until Windows restarts or lists other updates.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...formats.state_files import SavedRestartMarks

@@ -12,8 +12,6 @@ up to Windows Server 2003 keep format 1.
 ``formats.state_files.ServerRecord`` describes the entries, and they are checked against it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Mapping
 from typing import Final, Literal, TypeGuard, get_type_hints, overload
 

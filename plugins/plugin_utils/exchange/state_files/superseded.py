@@ -7,8 +7,6 @@ Windows does not list such an update. Without this file, every run would put the
 An entry counts only while the server has the same updates as then: another one may be what was missing.
 """
 
-from __future__ import annotations
-
 from ...hosts.session import Session
 from .json_files import read_json, replace_json
 

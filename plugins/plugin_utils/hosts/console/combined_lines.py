@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Several commands in one line of cmd.exe, and their outputs separated again."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -3,19 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Several queries to a host in one line of cmd.exe, for channels that have nothing better."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from ..errors import Unreadable
 from ..models import Answers
 from . import registry, services
-
-if TYPE_CHECKING:
-    from ..session import Session
+lazy from ..session import Session
 
 
 def ask(

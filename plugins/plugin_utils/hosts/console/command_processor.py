@@ -14,8 +14,6 @@ tests of WinRb/WinRM, and issue 3189 of vividus]. A marker before a quoted progr
 in quotes relies on that rule, and stays as it is.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

@@ -11,8 +11,6 @@ in double quotes. Text for ``echo`` has no quotes, but a ``^`` before each speci
 All lines here are for a cmd.exe without delayed expansion; ``command_processor`` adapts them to one that has it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 

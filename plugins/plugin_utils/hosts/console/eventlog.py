@@ -8,11 +8,9 @@ numbers, and the host itself selects the entries. The properties of the class: [
 wmic's output: [R].
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..dates import cim_date
 from ..errors import Refused, Unreadable
@@ -21,9 +19,7 @@ from ..typed_fields import readable
 from ..wmi_fields import event_of, rows
 from . import output as console
 from .commands import check_name, command, quote
-
-if TYPE_CHECKING:
-    from ..session import Session
+lazy from ..session import Session
 
 FIELDS = ("EventCode", "EventType", "InsertionStrings", "Message", "SourceName", "TimeGenerated")
 _WMIC_FIELDS = ("ComputerName", *FIELDS)

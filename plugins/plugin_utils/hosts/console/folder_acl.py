@@ -7,8 +7,6 @@ Groups are named by identifiers, after a star, because their names differ by lan
 parenthesis would end a block of cmd.exe [V, icacls' own help and Microsoft's reference of it].
 """
 
-from __future__ import annotations
-
 from ..rights import ADMINISTRATORS, ADMINISTRATORS_ONLY
 from .commands import quote
 

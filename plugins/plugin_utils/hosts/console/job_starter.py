@@ -7,22 +7,16 @@ The files of the job and their meaning are the same on every channel. Only the p
 in which files are written differ.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..errors import CommandFailed, ConnectionLost, HostError, WaitTimeout
 from ..models import Output
 from . import files
 from . import output as console
 from .commands import Raw, check_name, command, quote, secret
-
-if TYPE_CHECKING:
-    from ..session import Session
-
+lazy from ..session import Session
 
 SYSTEM = "SYSTEM"
 """The account of Windows itself, which has no password."""

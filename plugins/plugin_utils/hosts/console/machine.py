@@ -8,20 +8,15 @@ properties, nor the values of StartMode and State [I, PSAppDeployToolkit compare
 language]. In the output of ``net localgroup`` only the position of the rows matters. Nothing here writes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
 from ..errors import Refused, Unreadable
 from ..models import Output, Service
 from ..wmi_fields import Row, rows, services_of
 from . import output as console
 from .commands import command, quote
-
-if TYPE_CHECKING:
-    from ..session import Session
+lazy from ..session import Session
 
 ADMINISTRATORS = "S-1-5-32-544"
 """The local group of administrators, whatever its name on the host [V, MS, well-known security identifiers]."""

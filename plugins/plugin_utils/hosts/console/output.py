@@ -7,8 +7,6 @@ They never rely on words, because hosts have other languages than English, but o
 columns, exit codes, and names that Windows does not translate.
 """
 
-from __future__ import annotations
-
 import re
 from codecs import BOM_UTF16_LE
 from collections.abc import Callable
@@ -108,7 +106,7 @@ def registry_data(kind: str, data: str) -> str | int | list[str]:
     if kind in ("REG_DWORD", "REG_DWORD_BIG_ENDIAN", "REG_QWORD"):
         try:
             return int(data.split()[0], 0)
-        except (ValueError, IndexError):
+        except ValueError, IndexError:
             raise Unreadable(f"a registry number is printed as {data!r}") from None
     if kind == "REG_MULTI_SZ":
         parts = data.split("\\0")

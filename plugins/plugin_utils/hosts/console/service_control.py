@@ -3,18 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Dependent services and start types, by sc.exe."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
 
 from ...formats.states import StartSetting
 from ..errors import CommandFailed, Refused, Unreadable
 from . import output as console
 from .commands import command, quote
-
-if TYPE_CHECKING:
-    from ..session import Session
+lazy from ..session import Session
 
 # sc.exe's own words ("start= demand") [V].
 WORDS = {

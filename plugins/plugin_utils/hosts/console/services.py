@@ -3,19 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Windows services by sc.exe. Its exit code is the Win32 error, and it prints states as numbers [V]."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 from ...formats.states import ServiceState
 from ..errors import CommandFailed, Unreadable
 from ..models import Output, Service
 from . import output as console
 from .commands import quote
-
-if TYPE_CHECKING:
-    from ..session import Session
+lazy from ..session import Session
 
 NO_SUCH_SERVICE = 1060
 ALREADY_RUNNING = 1056

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""The folder of Windows, and the folders that runs have left, read together with other queries."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

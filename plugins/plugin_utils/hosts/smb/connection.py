@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Files of a host or a file server by SMB 2 or 3, encrypted if the server can do that, otherwise signed."""
 
-from __future__ import annotations
-
 import logging
 import socket
 import threading

@@ -7,8 +7,6 @@ None is weakened: an operator who asks for Kerberos must not be logged on by NTL
 collection wins, so that a variable that other modules need can stay where it is.
 """
 
-from __future__ import annotations
-
 import difflib
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple

@@ -8,8 +8,6 @@ request may reach a server that has no such shell. requests forgets cookies with
 if its path and the address differ in upper and lower case.
 """
 
-from __future__ import annotations
-
 from typing import Any
 from urllib.parse import urlsplit
 

@@ -3,14 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The doctor's steps for the WinRM channel: name, port, protocol, logon."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import warnings
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from .. import diagnosis
 from ..diagnosis import Finding
@@ -22,8 +19,7 @@ from .winrm_errors import Redirected, translate, with_way_to_ntlm
 with contextlib.suppress(ImportError):  # require() reports it
     import requests
 
-if TYPE_CHECKING:
-    from .session import WinrmSession
+lazy from .session import WinrmSession
 
 # MS-WSMV: with this header and this message a client may identify the service before it logs on [V].
 _IDENTIFY_HEADERS = {"WSMANIDENTIFY": "unauthenticated", "Content-Type": "application/soap+xml;charset=UTF-8"}

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Error numbers of Kerberos when it gives no ticket, each with a cause and a remedy."""
 
-from __future__ import annotations
-
 import errno
 import re
 

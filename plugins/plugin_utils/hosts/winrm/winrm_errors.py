@@ -3,12 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Errors between the control node and a WinRM service: a sentence with the remedy for that cause."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import socket
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urljoin, urlsplit
 
 from .. import certificates, tls_probe
@@ -34,8 +32,7 @@ with contextlib.suppress(ImportError):  # require() reports it, when a session i
     from pypsrp.exceptions import AuthenticationError, WinRMError, WinRMTransportError, WSManFaultError
     from spnego.exceptions import SpnegoError
 
-if TYPE_CHECKING:
-    from .transport import Endpoint
+lazy from .transport import Endpoint
 
 OPERATION_TIMEOUT = 2150858793
 """0x80338029: there was no result within the operation timeout; request it again."""

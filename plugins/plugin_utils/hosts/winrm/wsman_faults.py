@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Complete faults of WS-Management: pypsrp reads number and sentence from one place, but servers use several."""
 
-from __future__ import annotations
-
 import contextlib
 from xml.etree import ElementTree as ET
 
@@ -28,7 +26,7 @@ def expand_fault(error: Exception) -> Exception:
         return transport_error
     try:
         answer = ET.fromstring(transport_error.response_text)
-    except (ET.ParseError, ValueError):
+    except ET.ParseError, ValueError:
         return error
     code = error.code if isinstance(error.code, int) else _wmi_error_code(answer)
     reason = _fault_message(answer) or error.provider_fault or error.reason

@@ -4,8 +4,6 @@
 
 """A failure on the terminal: shown once and in sentences, with its whole result in a file."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -151,7 +149,7 @@ def write_result(folder: Path, host: str, result: Mapping[str, Any], now: dateti
         folder.mkdir(parents=True, exist_ok=True)
         text = json.dumps(scrub_strictly(content), indent=2, sort_keys=True, ensure_ascii=False) + "\n"
         atomic_files.write(path, text, private=True)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return path
 

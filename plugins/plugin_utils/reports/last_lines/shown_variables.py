@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decide which extra variables an advised command repeats. A password may have any name, so only known ones are."""
 
-from __future__ import annotations
-
 import re
 
 from ...settings.check import setting_of

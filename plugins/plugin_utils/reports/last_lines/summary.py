@@ -4,8 +4,6 @@
 
 """The last lines of a run on the terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ...rolling.data_format import Plan

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The advice for a server for which ``verify`` fails, on a command line and in AWX."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from ...updates.lacking import ways_past

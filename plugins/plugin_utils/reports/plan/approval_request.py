@@ -7,8 +7,6 @@
 AWX shows a fixed text on the page of an approval. So the job before the approval ends with these lines.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ...files import printable

@@ -4,8 +4,6 @@
 
 """The plan as documents for the change board: Markdown, HTML (which loads nothing from elsewhere), and JSON."""
 
-from __future__ import annotations
-
 import json
 import re
 from datetime import UTC, datetime

@@ -7,8 +7,6 @@
 Only estimates use them, never a decision.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from statistics import median
 from typing import Any

@@ -4,8 +4,6 @@
 
 """The steps that finish a cluster or a DAG: after the update of its last member, or at the very beginning of a plan."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ...rolling.data_format import Failback, Plan, Step

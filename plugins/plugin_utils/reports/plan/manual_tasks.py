@@ -4,8 +4,6 @@
 
 """The manual tasks around an update (backup jobs, monitoring, users), and the hooks that can do them."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ...rolling.data_format import Plan

@@ -4,8 +4,6 @@
 
 """The plan as a text that people read before it is carried out."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from itertools import groupby
 from typing import NamedTuple

@@ -4,8 +4,6 @@
 
 """The plans next to the change record: the last one, and earlier ones with the time when they were made."""
 
-from __future__ import annotations
-
 import zlib
 from base64 import b64decode
 from collections.abc import Iterable
@@ -41,7 +39,7 @@ def unpack(text: str) -> Plan | None:
     try:
         content = limits.parse_json(decompressor.decompress(b64decode(text, validate=True), size_limit).decode("ascii"))
         plan = read_plan(content, "the packed plan") if content else None
-    except (ValueError, zlib.error):
+    except ValueError, zlib.error:
         return None
     # A text without its end may still contain a whole plan, but without the checksum.
     return plan if decompressor.eof else None

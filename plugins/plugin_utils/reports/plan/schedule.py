@@ -9,8 +9,6 @@ one has ended. Steps that may not be necessary (``unpredictable``) are counted, 
 estimate.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from itertools import groupby
 from operator import itemgetter

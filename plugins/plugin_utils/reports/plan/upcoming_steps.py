@@ -4,8 +4,6 @@
 
 """Announcements during a run: each part of the plan with what users will notice, and each step."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@
 
 """The plan in its maintenance window: the clock time of each part, and the servers that will not fit."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from datetime import UTC, datetime, tzinfo
 from zoneinfo import ZoneInfo

@@ -4,8 +4,6 @@
 
 """The status after a failure: what each server reports when everything has been restored, and whether there is mail."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 

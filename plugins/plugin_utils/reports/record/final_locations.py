@@ -4,8 +4,6 @@
 
 """The places of cluster groups and databases after the last moves of a run."""
 
-from __future__ import annotations
-
 from ...rolling.steps import MOVES
 from ...wording.servers import same_server
 from ..data_format import ChangeRecord, RecordedStep

@@ -4,8 +4,6 @@
 
 """The final state in a record: a line for each server and each database, to be checked in a minute."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 

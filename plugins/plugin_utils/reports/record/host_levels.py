@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The level of each host (product, build, hotfixes) before and after a run, and the KB articles that it has got."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, Final
 

@@ -4,8 +4,6 @@
 
 """The steps in which a run was cut off, for its record and its last lines."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 
 from ...rolling.data_format import Plan, Step

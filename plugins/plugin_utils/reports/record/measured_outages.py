@@ -6,8 +6,6 @@
 A run may make a new plan after it has taken steps. The outages under its earlier plans are kept.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import reduce

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The state that one run has found and left. A later run compares it, and learns what no run has seen."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ...formats.host import HostFacts, no_exchange

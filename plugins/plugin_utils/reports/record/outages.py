@@ -4,8 +4,6 @@
 
 """The outages and moves of each virtual server."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """The outcome of a run: done, planned, stopped or refused."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...formats.states import RunOutcome, TaskStatus

@@ -7,8 +7,6 @@
 It takes only known keys from a result, so that nothing else gets into a file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import timedelta
 from typing import Any, Final

@@ -4,8 +4,6 @@
 
 """Turns the record into the text of its file, and decides when that is written."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Callable

@@ -4,8 +4,6 @@
 
 """The change record as an HTML page, which loads nothing from elsewhere, can be printed, and needs no JavaScript."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TypedDict, cast
 

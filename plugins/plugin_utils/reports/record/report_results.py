@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The results that contain a report: the plan, and the answer of ``ready``."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

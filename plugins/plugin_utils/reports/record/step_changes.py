@@ -4,8 +4,6 @@
 
 """The change of a step, in the words of a change board. ``record.json`` has all of its ``before`` and ``after``."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The words for what a record does not know, on its page and on the terminal."""
 
-from __future__ import annotations
-
 from ..data_format import Availability, ChangeRecord, RecordedOutage
 from ..times import format_date, seconds_between
 

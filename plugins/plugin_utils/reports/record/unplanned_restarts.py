@@ -1,7 +1,5 @@
 """Restarts of servers that were in service during a run. The run has not measured what they cost the users."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 

@@ -6,8 +6,6 @@
 They show when a step finds a database elsewhere than the run has left it. Their times are unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

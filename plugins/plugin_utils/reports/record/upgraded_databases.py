@@ -4,8 +4,6 @@
 
 """The databases that a run has upgraded. In a cluster this happens with their virtual server, not with a node."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

@@ -7,8 +7,6 @@
 Only the directory has them. A run that continues an earlier one finds there what that one has upgraded.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -7,8 +7,6 @@ Each key of a record is either about the whole change, and is made here, or abou
 values that were replaced, so the next run starts from the runs' own records again, and counts nothing twice.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

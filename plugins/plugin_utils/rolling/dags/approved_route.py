@@ -8,8 +8,6 @@ Between equally good orders the searches decide by the state of the moment, such
 members of the databases. That state can change in the hours between the approval of a plan and its night.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from ..data_format import Plan

@@ -7,8 +7,6 @@ Usually it only makes a switchover earlier that the plan has anyway. But on a me
 a database that comes back early can take the room that another one needs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from .placement_rules import PlacementRules, Stage

@@ -4,8 +4,6 @@
 
 """The databases of DAGs in a plan: how often they move, and where they are active at the end."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from ...dag.state import Dag

@@ -9,8 +9,6 @@ databases comes first. That gives the fewest moves, unless databases are not at 
 have few active ones. Then other orders are tried, and in a tiny group all of them.
 """
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from collections.abc import Collection, Mapping, Sequence
 

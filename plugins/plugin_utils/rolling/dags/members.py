@@ -4,8 +4,6 @@
 
 """Members of DAGs: how they are read, and the effects of the steps of their turns on the DAG."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any

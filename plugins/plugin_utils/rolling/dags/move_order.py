@@ -8,8 +8,6 @@ The members of a round give away their databases at the same time, each in its o
 after another one has left, both moves belong to the turn of the same member. They are a chain.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

@@ -7,8 +7,6 @@
 These are activation blocks, suspended copies, and limits for active databases.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 
 from ...dag.activation import activation_block_reason, is_at_database_limit

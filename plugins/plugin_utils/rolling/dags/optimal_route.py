@@ -4,8 +4,6 @@
 
 """Searches for the fewest moves of databases, if the greedy search may not have found them (A*)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from heapq import heappop, heappush
 from math import prod

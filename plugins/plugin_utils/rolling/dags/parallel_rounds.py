@@ -8,8 +8,6 @@ All members of a round give away their databases at the same time, each in its o
 must not wait for those of another one, and must not lead to a member that leaves in the same round.
 """
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from collections.abc import Collection, Mapping, Sequence
 

@@ -4,8 +4,6 @@
 
 """Rules for where the databases of a group may be active, whatever the order of the turns. All searches use them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 

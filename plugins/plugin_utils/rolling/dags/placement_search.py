@@ -9,8 +9,6 @@ the rest of the night costs. If members may have few active databases, the datab
 that too many of them want becomes more expensive, until some choose another one, or come or leave in another round.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

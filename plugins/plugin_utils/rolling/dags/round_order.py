@@ -7,8 +7,6 @@
 From a first order the search continues to better ones: a round comes earlier or later, or two rounds exchange members.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from heapq import heappop, heappush
 from itertools import combinations, product

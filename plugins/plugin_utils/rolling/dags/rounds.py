@@ -9,8 +9,6 @@ can be active wherever they have copies. So members that may share a round may d
 member still fits into which round.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import count, permutations, product

@@ -7,8 +7,6 @@
 The members are updated one after the other, or several at once if the operator allows that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial

@@ -7,8 +7,6 @@
 With a member down, the witness may be what gives the cluster its majority. Without one, all databases are dismounted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from ...dag.maintenance_checks import missing_member_advice

@@ -7,8 +7,6 @@ Silence alone proves nothing, because the control node may have lost its network
 one as down. In all other cases the step keeps its own timeout.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass

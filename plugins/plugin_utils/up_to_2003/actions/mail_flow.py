@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The virtual servers of a cluster that receive mail on a node."""
 
-from __future__ import annotations
-
 from ...formats.states import ServiceState
 from ...hosts.computer import computer_name
 from ...hosts.session import Session

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find out whether the inventory's upgrade command would run, while the virtual server still has mail."""
 
-from __future__ import annotations
-
 from ...actions.delegation import SettingSource
 from ...actions.setting_defaults import read_site_setting
 from ...hosts.console.commands import check_single_line

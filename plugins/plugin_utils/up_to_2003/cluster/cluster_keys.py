@@ -8,8 +8,6 @@ A cluster is read several times while a virtual server is offline. So reg.exe pr
 those are read that ``configuration`` uses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...hosts.console import registry

@@ -14,8 +14,6 @@ it stays. So is ``PersistentState`` (KB 259243). ``Contains``, ``PreferredOwners
 compared with the tables of cluster.exe, and nothing is concluded from a missing value.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 

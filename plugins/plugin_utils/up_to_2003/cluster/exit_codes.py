@@ -4,8 +4,6 @@
 
 """Exit codes of cluster.exe and their meaning."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cache

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Keep a task from restarting all nodes of a cluster together. KB 328839 takes one node at a time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from ...hosts.caller import Expected

@@ -4,8 +4,6 @@
 
 """The state of a cluster at one moment, as plain data."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import asdict, dataclass, field, replace
 from typing import NotRequired, TypedDict

@@ -12,8 +12,6 @@ fails, the details of the error contain the events up to then.
 operation's ``check`` gets the last reading before the first change, and may refuse, too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial

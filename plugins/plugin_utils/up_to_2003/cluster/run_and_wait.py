@@ -4,8 +4,6 @@
 
 """Runs a command of cluster.exe, and reads the cluster until the command has taken effect."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass

@@ -4,8 +4,6 @@
 
 """Reads a cluster through one of its nodes, with one run of cluster.exe's commands."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace

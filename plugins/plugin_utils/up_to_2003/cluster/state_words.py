@@ -4,8 +4,6 @@
 
 """State words of cluster.exe in any language of Windows, and their meaning."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The resources of a virtual server that stay online while Exchange is offline for an update."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from ...formats.cluster import STAY_ONLINE_TYPES, ClusterFacts, GroupFacts, ResourceFacts

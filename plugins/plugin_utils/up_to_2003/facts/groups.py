@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """State of cluster groups in the format of a step."""
 
-from __future__ import annotations
-
 from ...hosts.session import Session
 from ..cluster.model import ObservedState
 from ..cluster.state_reader import read_cluster

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Warnings before a service pack of Exchange 5.5."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...gates.model import PASSED, WARNING, Finding, View

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The preflight check on stopped and disabled services, extended to Exchange 2003 and earlier."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...formats.host import CLUSTER_SERVICE

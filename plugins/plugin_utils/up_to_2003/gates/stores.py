@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The part of the preflight check ``services_enabled`` on stores: which do not mount again, or would fail unseen."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ...formats.states import CheckVerdict

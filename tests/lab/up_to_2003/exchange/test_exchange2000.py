@@ -4,8 +4,6 @@
 
 """The special cases of Exchange 2000: databases that the store upgrades, the suite, Conferencing, load balancing."""
 
-from __future__ import annotations
-
 import hashlib
 from typing import Any
 

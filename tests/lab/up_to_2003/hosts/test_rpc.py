@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sessions of the rpc channel to NT 4.0, Windows 2000 and Server 2003 in the lab, in three languages."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import time

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The connection plugin mailops.exchange.rpc as Ansible itself uses it: the raw module, and options that it refuses."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

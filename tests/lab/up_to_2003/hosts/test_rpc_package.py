@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Packages are copied from the control node over the rpc channel, and by SMB for hosts with WinRM."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from collections.abc import Iterator

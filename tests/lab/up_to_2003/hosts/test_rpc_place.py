@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The folder of the runs on NT 4.0, Windows 2000 and Server 2003 over SMB, while a user without rights interferes."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from contextlib import suppress

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Workers inherit the libraries of the connection rpc from ansible-playbook, but only if a host uses it."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Requests of the rpc channel that only a large or oddly named server needs, and the forms that Windows expects."""
 
-from __future__ import annotations
-
 import socket
 import struct
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Legacy servers are read and changed completely, however they answer within the specifications of SMB and RPC."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

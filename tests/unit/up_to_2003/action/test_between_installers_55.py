@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """When the rescue of Exchange 5.5 may take the offline group from a node that does not respond."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

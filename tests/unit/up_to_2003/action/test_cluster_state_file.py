@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The action cluster_state_file: it saves the owners of the groups on a node, once."""
 
-from __future__ import annotations
-
 from ansible_collections.mailops.exchange.plugins.action.cluster_state_file import ActionModule
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import node_session, run_task
 from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged

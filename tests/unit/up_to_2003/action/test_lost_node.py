@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The steps that five minutes of silence end, and the proof that they need."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A virtual server of the lab with one failed resource: its rescue, and what stays offline under an override."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

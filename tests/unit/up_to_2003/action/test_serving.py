@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The rescue of a virtual server, on a cluster of the lab whose node N2 is updated."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A group on a node that may not own it: what counts as stranded, and what modules, planner and record make of it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

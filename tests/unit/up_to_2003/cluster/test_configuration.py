@@ -4,8 +4,6 @@
 
 """The cluster's configuration, read from the registry."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Clusters of Exchange 5.5 on nodes with only their own programs: read, taken offline, moved, and brought online."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Exit codes of cluster.exe."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Output

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A task may write a group's name in any case, as Cluster Administrator allows."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

@@ -6,8 +6,6 @@
 Each row has the state before, the effects of the command (none: as the lab does it), words of the outcome, and events.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import configuration

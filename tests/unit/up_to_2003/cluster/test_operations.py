@@ -4,8 +4,6 @@
 
 """Reading and controlling a cluster that the lab simulates."""
 
-from __future__ import annotations
-
 import copy
 import re
 from contextlib import nullcontext

@@ -4,8 +4,6 @@
 
 """Tables of cluster.exe: written in the documented layout, and parsed only by the names in them."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st

@@ -4,8 +4,6 @@
 
 """Possible owners of a resource on a simulated cluster, which hold a virtual server to updated nodes."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

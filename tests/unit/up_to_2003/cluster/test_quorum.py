@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A quorum that is not on a disk of its own: on that of a virtual server, or in a Majority Node Set."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

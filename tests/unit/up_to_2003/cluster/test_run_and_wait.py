@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Repeating a command of cluster.exe, waiting for it, and giving it up."""
 
-from __future__ import annotations
-
 from itertools import chain, repeat
 
 import pytest

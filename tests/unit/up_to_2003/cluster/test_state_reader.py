@@ -4,8 +4,6 @@
 
 """Reading a cluster whose responses are inconsistent, late, or in an unknown language."""
 
-from __future__ import annotations
-
 import copy
 import re
 from collections.abc import Callable

@@ -4,8 +4,6 @@
 
 """Words for states in known and unknown languages."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_words import (

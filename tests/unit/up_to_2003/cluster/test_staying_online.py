@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What stays online while a virtual server is upgraded: a vendor's disk does, and a scanner does not."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.cluster import STAY_ONLINE_TYPES

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A single server with Exchange 2003, on which a job or an operator runs Setup."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An attempt stays open until its verdict, and the habits of a site that this must not punish."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

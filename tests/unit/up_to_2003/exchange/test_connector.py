@@ -4,8 +4,6 @@
 
 """Active Directory Connector: its detection, the check of its map files, and exactly one upgrade."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest
@@ -109,7 +107,7 @@ def test_a_connection_that_breaks_never_runs_the_setup_twice(do: str) -> None:
             try:
                 result = by_command(session)
                 break
-            except (ConnectionLost, HostError):
+            except ConnectionLost, HostError:
                 assert attempt < 3, f"call {number}"
                 session.reconnect()
         assert result["success"] is True, f"call {number}"

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What fails the check of the stores after a turn and at the end of a run, and what only gets a follow-up task."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.aging import fill_log

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The rules for an operator's Setup, each beside the ordinary habit that it must leave alone."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What an operator of Exchange 2003 or earlier is promised, and when the outage of a manual Setup begins."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@
 
 """The Performance Optimizer on a cluster node: it is due until its log shows that an operator has run it."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any, cast
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A server that restarts at a prompt is prepared again, and ordinary habits are left alone."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

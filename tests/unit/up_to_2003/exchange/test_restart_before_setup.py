@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A restart that is made, or becomes pending, between the call for an operator and Setup."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

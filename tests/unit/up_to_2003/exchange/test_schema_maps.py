@@ -4,8 +4,6 @@
 
 """The schema maps of Active Directory Connector: exact export, comparison, and restoring from the LDIF file."""
 
-from __future__ import annotations
-
 import base64
 
 import pytest

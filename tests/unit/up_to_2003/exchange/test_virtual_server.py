@@ -4,8 +4,6 @@
 
 """Upgrading a virtual server on a simulated cluster."""
 
-from __future__ import annotations
-
 import math
 from typing import Any
 

@@ -4,8 +4,6 @@
 
 """Known problems: the signs of a failure, and the advice of Microsoft's article."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The gates for Exchange 5.5 and 2000, and those that do not apply to them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The parts of the rpc channel that need no host: parsing and composing data."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import struct

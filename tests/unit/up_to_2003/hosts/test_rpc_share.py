@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A share with an account of its own, which the control node reads for a host of the rpc channel."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import socket

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which servers sign SMB 1, and what follows for one that does not."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

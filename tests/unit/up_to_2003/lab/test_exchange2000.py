@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange 2000: the article's procedures by hand, virtual servers that upgrade themselves, databases, the suite."""
 
-from __future__ import annotations
-
 import pytest
 
 from ansible_collections.mailops.exchange.lab.exchange.exchange2000 import newer

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange 5.5: service packs and hotfixes by hand, and the obstacles to them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Clusters of Exchange 5.5: service packs and hotfixes by hand, each in its own order of steps."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

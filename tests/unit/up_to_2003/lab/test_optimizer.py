@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The Performance Optimizer of Exchange 5.5, and the components with a setup of their own."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

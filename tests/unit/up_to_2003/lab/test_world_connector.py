@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The Active Directory Connector: its service, its maps, and its own setup."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Clusters with Exchange 5.5: exact plans for the lab's estates, plans from every moment of a run, and refusals."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

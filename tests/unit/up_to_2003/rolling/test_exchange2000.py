@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans for clusters of Exchange 2000: the article's B4 and B5, service packs and hotfixes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

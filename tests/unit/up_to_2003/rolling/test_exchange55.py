@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers with Exchange 5.5: exact plans for the lab's estates, and plans from every moment of a run."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans for a server whose registry shows a service pack, although its Setup has failed."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which scanners run while an operator is awaited, and where the plan says that mail flows unscanned."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Properties of plans with Exchange 5.5, alone or with 2003: the result is the same for any estate and interruption."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Clusters with Exchange 5.5 for which no plan can be made, and steps that no plan may contain."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

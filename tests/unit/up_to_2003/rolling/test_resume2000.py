@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans for clusters of Exchange 2000 after an interruption at any moment, or after a failed upgrade."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The agents start after a server's last installer and before its mail, with the digests of release 1.6.0."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a plan says about pcAnywhere, and about a site's own hotfix whose number a server already shows."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -7,8 +7,6 @@ Names of classes and properties, and the words of State and StartMode, are the s
 documentation of the classes].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from ...console import eventlog, machine

@@ -7,8 +7,6 @@ Form of the messages: [V] the resource URI, the dialect of queries and ``METHOD_
 WinRM; the rest as monitoring tools send it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial

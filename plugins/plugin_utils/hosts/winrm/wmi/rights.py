@@ -7,8 +7,6 @@ Class, method and fields: [V] Microsoft's documentation of Win32_LogicalFileSecu
 Win32_ACE and Win32_Trustee.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -9,17 +9,12 @@ logon of the connection on which it was opened [R]. Therefore both start on a ne
 whether the shell sees the share.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from ...console.commands import Raw, command, quote
 from ...errors import CommandFailed, ConnectionLost, Unreachable
 from ..winrm_errors import fault_code, may_be_passing_fault
-
-if TYPE_CHECKING:
-    from .session import WindowsSession
+lazy from .session import WindowsSession
 
 _NAMESPACE = "root/Microsoft/Windows/Smb"
 _CLASS = "MSFT_SmbMapping"

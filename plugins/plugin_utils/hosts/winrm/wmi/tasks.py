@@ -7,10 +7,7 @@ The password is a parameter in an encrypted message, and on no command line. Cla
 Microsoft's own description of PS_ScheduledTask, which exists since Server 2012.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 from ...accounts import PASSWORD_STORAGE_REMEDY
@@ -22,9 +19,7 @@ from ...typed_fields import NotKnown
 from ...wmi_fields import Row
 from .requests import literal
 from .values import Instance
-
-if TYPE_CHECKING:
-    from .session import WindowsSession
+lazy from .session import WindowsSession
 
 NAMESPACE = "root/Microsoft/Windows/TaskScheduler"
 CLASS = "PS_ScheduledTask"

@@ -10,8 +10,6 @@ element, and a reference has the keys of its target. The types of properties are
 know them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 from xml.etree.ElementTree import Element

@@ -10,8 +10,6 @@ Exchange 2000 SP3) [U]. Therefore they are compared.
 Values are stored as the original bytes (base64).
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import json

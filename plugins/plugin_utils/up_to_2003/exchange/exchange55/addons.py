@@ -15,8 +15,6 @@ Services that are stopped for this, or that ran before a setup, are saved in the
 (``services55``). So the next run starts them if this one is interrupted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any
 

@@ -16,8 +16,6 @@ service pack; ``begun``, with all services of Exchange that were running; and it
 and all of these run again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -7,8 +7,6 @@ It appends to a log on the computer on which it runs [V]. Therefore the size of 
 pack, and the optimizer is due until the size has changed, in a cluster on one of the nodes.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from ....exchange.servers.exchange_info import WINDOWS_KEY

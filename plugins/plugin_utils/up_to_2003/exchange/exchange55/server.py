@@ -8,8 +8,6 @@ The run stops and starts the services of Exchange around a service pack. Afterwa
 left: ``exchange.json`` (``services``) and ``optimizer.json`` (``optimizer``).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any, TypedDict, TypeGuard

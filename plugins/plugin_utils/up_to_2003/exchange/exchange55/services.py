@@ -11,8 +11,6 @@ The directory may need 15 minutes to stop [R]. ``net stop MSExchangeSA /yes`` st
 the command twice [V, Q246287]. Here it is repeated after the directory has stopped.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from fnmatch import fnmatchcase

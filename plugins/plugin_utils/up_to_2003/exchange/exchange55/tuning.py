@@ -7,8 +7,6 @@ It overwrites manual tuning [V, Q271824]. No source has the values of an untuned
 and the changed ones are reported afterwards.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from typing import Any, TypedDict, TypeGuard
@@ -56,7 +54,7 @@ def parse_export(text: str, path: str) -> Values:
     """Return the values in the text of ``export_text``. Raises Unreadable for any other text; ``path``: its file."""
     try:
         values = parse_json(text)["values"]
-    except (ValueError, TypeError, KeyError):
+    except ValueError, TypeError, KeyError:
         values = None
     if not is_values(values):
         raise Unreadable(

@@ -10,8 +10,6 @@ services offline and brings them online again [V, KB 328839, Q248138]. A hotfix 
 installed on the node that owns the group's disks, the group has to be offline [V, Q271634].
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from ....exchange.installer.installer import Installer

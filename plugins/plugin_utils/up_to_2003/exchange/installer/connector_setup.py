@@ -8,8 +8,6 @@ shows that it has run. A state file on the host exists from before the first cha
 after the schema maps have been compared. So they are also compared after an interrupted run.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import partial
 

@@ -8,8 +8,6 @@ Setup takes the services of that group offline, and brings them online again [V,
 the outage are recorded, and the group is checked afterwards.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
@@ -62,7 +60,7 @@ class Outage:
         """Read the services once. If the host does not respond now, the next call reads them."""
         try:
             is_online = self._is_online()
-        except (Unreachable, ConnectionLost):
+        except Unreachable, ConnectionLost:
             raise
         except HostError as error:
             self._session.progress(f"the services of {self.group} cannot be read: {error.message}")

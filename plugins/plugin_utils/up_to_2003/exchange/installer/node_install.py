@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Installs an update on a server or cluster node of Exchange 2003 or earlier."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

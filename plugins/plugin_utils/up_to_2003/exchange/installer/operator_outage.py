@@ -4,8 +4,6 @@
 
 """The beginning of the outage of a server outside a cluster, where Exchange runs until an operator starts Setup."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

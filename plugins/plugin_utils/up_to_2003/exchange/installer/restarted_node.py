@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The states that a cluster node has at a prompt, and loses by a restart: a stopped Cluster service, or a group."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 

@@ -4,8 +4,6 @@
 
 """Resources of a virtual server that are not started: unused ones, and in a rescue those that have just failed."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 

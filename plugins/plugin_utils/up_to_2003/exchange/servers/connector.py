@@ -8,8 +8,6 @@ the service pack's folder ``ADC\I386`` (KB 328839, G6). If its map files are cus
 customised before that setup runs (G7). ``connector_setup`` runs the setup; nothing is changed here.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from functools import cache

@@ -7,8 +7,6 @@ Windows 2000 gives a log 512 KB, and overwrites only entries that are older than
 Reference]. The meaning of the registry values: [V, Microsoft's page "Eventlog Key"].
 """
 
-from __future__ import annotations
-
 import re
 
 from ....exchange.servers.setup_prerequisites import EVENT_LOG_KEY

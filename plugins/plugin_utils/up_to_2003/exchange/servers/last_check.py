@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read at the end of a run whether the stores and virtual servers that it has updated still have mail."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import replace
 

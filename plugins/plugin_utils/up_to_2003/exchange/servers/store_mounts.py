@@ -7,8 +7,6 @@ The Information Store runs although a store has not mounted [V, KB 307790]. A no
 cluster, so a store is followed from node to node. Numbers and insertion strings are used, which are not translated.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Collection, Iterable, Sequence

@@ -7,8 +7,6 @@
 So a later run can restore them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

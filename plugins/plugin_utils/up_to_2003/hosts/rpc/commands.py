@@ -22,15 +22,12 @@ exits.
 Only SYSTEM and administrators have access to the folder (``folder_acl``), because SYSTEM executes its files.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import secrets
 import socket
 import zlib
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 from ....hosts.console import output as console
 from ....hosts.errors import CommandFailed, ConnectionLost, HostError, Unreachable, WaitTimeout
@@ -42,10 +39,8 @@ from . import folder_acl
 from . import services as rpc_services
 from .smb import Broken
 from .smb_errors import RpcFailed, SmbFailed
-
-if TYPE_CHECKING:
-    from .connection import ConnectedSession
-    from .link import Link
+lazy from .connection import ConnectedSession
+lazy from .link import Link
 
 FOLDER = "run"
 PREFIX = "mailops-"

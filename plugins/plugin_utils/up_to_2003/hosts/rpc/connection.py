@@ -3,14 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The connection of a session of the rpc channel, with reconnects, and the code page of the host's texts."""
 
-from __future__ import annotations
-
 import codecs
 import time
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from ....hosts import recording
 from ....hosts.addresses import format_address
@@ -23,8 +21,6 @@ from ....hosts.wait import Progress
 from . import host as rpc_host
 from .link import Link
 from .smb import Broken, Endpoint, Wire
-
-T = TypeVar("T")
 
 _CODE_PAGE_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\Nls\CodePage"
 
@@ -143,7 +139,7 @@ class ConnectedSession(Session):
         if link is not None:
             link.close()
 
-    def attempt(self, action: Callable[[Link], T], tries: int = 3) -> T:
+    def attempt[T](self, action: Callable[[Link], T], tries: int = 3) -> T:
         """Run an idempotent action, and retry it on a new connection. Raises Unreachable after the last try."""
         for number in range(1, tries + 1):
             try:
@@ -157,13 +153,13 @@ class ConnectedSession(Session):
                     ) from None
         raise AssertionError("unreachable")
 
-    def attempt_and_record(
+    def attempt_and_record[T](
         self, what: str, subject: str | list[str] | None, action: Callable[[Link], T], **details: Any
     ) -> T:
         """Run ``attempt``, and record its result for a capture. The other arguments describe the request."""
         return recording.record_answer("calls", self, (what, subject, details), self.attempt(action))
 
-    def alter(self, what: str, action: Callable[[Link], T], *, idempotent: bool = True) -> T:
+    def alter[T](self, what: str, action: Callable[[Link], T], *, idempotent: bool = True) -> T:
         """Run an action that changes the host. If it is ``idempotent``, it is repeated after a broken connection.
 
         Raises ReadOnlyViolation, and ConnectionLost if it is unknown whether the action has worked.

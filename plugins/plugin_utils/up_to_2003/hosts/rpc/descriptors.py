@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reads and makes security descriptors as SMB transfers them: owner and access list [V, MS-DTYP 2.4.2 to 2.4.6]."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Sequence
 
@@ -47,7 +45,7 @@ def rights_of(host: str, data: bytes) -> Rights:
         _revision, _reserved, control, owner_offset, _group, _sacl, dacl_offset = _DESCRIPTOR_HEADER.unpack_from(data)
         access_list = _parse_acl(data, dacl_offset) if control & _DACL_PRESENT and dacl_offset else None
         return Rights(Account(_decode_sid(data, owner_offset)) if owner_offset else Account(""), access_list)
-    except (struct.error, IndexError):
+    except struct.error, IndexError:
         raise Unreadable(
             f"{host} returns the owner of a file in an unknown format",
             remedy="check the file's properties on the host",

@@ -3,10 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The doctor's checks of the rpc channel: name, port, logon and dialect, interfaces, administrative share."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING
 
 from ....hosts import diagnosis
 from ....hosts.addresses import format_address
@@ -14,10 +11,8 @@ from ....hosts.diagnosis import Finding
 from ....hosts.errors import HostError
 from .library import require
 from .pipes import EVENTLOG, SRVSVC, SVCCTL, WINREG, Interface
-
-if TYPE_CHECKING:
-    from .link import Link
-    from .session import RpcSession
+lazy from .link import Link
+lazy from .session import RpcSession
 
 _REQUIRED_INTERFACES = (
     (SVCCTL, "services and command lines"),

@@ -7,8 +7,6 @@ A host cannot filter its log for this interface, and a run looks back a week sev
 each reading fetches the new ones, and takes the others from the run's private folder on the control node.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Callable, Generator, Iterator
 from itertools import takewhile
@@ -34,9 +32,7 @@ class CachedLog:
         self._received = bytearray()
         """The newest records, without a gap."""
 
-    def records(
-        self, oldest: int, newest: int, fetch: Callable[[int], Iterator[Record]]
-    ) -> Generator[Record, None, None]:
+    def records(self, oldest: int, newest: int, fetch: Callable[[int], Iterator[Record]]) -> Generator[Record]:
         """Yield the records that the log has now, newest first. ``fetch`` yields the host's, from a number down."""
         last_known = next(parse(self._earlier), None)
         try:

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The records of an event log, as [MS-EVEN] 2.2.3 describes them (EVENTLOGRECORD). Pure."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 from typing import NamedTuple

@@ -9,13 +9,11 @@ and ``.whole`` gets its name. If a reader finds only a ``.whole`` file, the last
 step.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, BinaryIO
+from typing import BinaryIO
 
 from ....hosts.errors import CommandFailed, ConnectionLost, Refused, Unreachable
 from ....wording.durations import format_wait
@@ -24,10 +22,8 @@ from .files import OPEN_IF, WRITE, DirEntry, Files, Handle
 from .smb import Broken
 from .smb_errors import EXISTS, NOT_FOUND, SmbFailed
 from .version import file_version
-
-if TYPE_CHECKING:
-    from .connection import ConnectedSession
-    from .link import Link
+lazy from .connection import ConnectedSession
+lazy from .link import Link
 
 _REPORT_INTERVAL_SECONDS = 30.0
 _COMPARED_BYTES = 1 << 18

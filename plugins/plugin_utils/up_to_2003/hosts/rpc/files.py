@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""Reads and changes files of a host by SMB 1. The path ``C:\mailops\x`` is ``\mailops\x`` on the share ``C$``."""
 
-from __future__ import annotations
-
 import re
 import struct
 import time

@@ -8,10 +8,7 @@ both entries. Existing files, and files that are moved there, keep their own rig
 server may accept a descriptor and ignore it, for example on a drive with FAT.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from ....hosts.errors import Refused
 from ....hosts.legacy_folder import MOVED_PREFIX, moved_folders_restricted_key
@@ -19,10 +16,8 @@ from ....hosts.rights import ADMINISTRATORS_ONLY, TRUSTED_UP_TO_2003, Rights
 from ....hosts.run_folder import Folder, folder_restricted_key, secure_folder_advice, warn_no_file_rights
 from .descriptors import descriptor, rights_of
 from .smb_errors import NOT_SUPPORTED, SmbFailed
-
-if TYPE_CHECKING:
-    from .connection import ConnectedSession
-    from .link import Link
+lazy from .connection import ConnectedSession
+lazy from .link import Link
 
 _FILE_ACL = tuple(replace(entry, flags=0) for entry in ADMINISTRATORS_ONLY)
 _INTERIM_ACL = ADMINISTRATORS_ONLY[1:]
@@ -118,7 +113,7 @@ def _restrict_content(link: Link, folder: str) -> list[str]:
                 link.files.protect(
                     path, descriptor(ADMINISTRATORS_ONLY if entry.is_dir else _FILE_ACL), folder=entry.is_dir
                 )
-            except (SmbFailed, Refused):
+            except SmbFailed, Refused:
                 # Somebody may have locked out the administrators, for example. Then it is no file of a run.
                 failed_paths.append(path)
                 continue

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One connection with the clients that use it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from .files import Files

@@ -8,16 +8,11 @@ A local administrator could forge both, and the state file as well. Therefore th
 proof before a file is executed.
 """
 
-from __future__ import annotations
-
 import json
 import re
-from typing import TYPE_CHECKING
 
 from . import file_operations
-
-if TYPE_CHECKING:
-    from .connection import ConnectedSession
+lazy from .connection import ConnectedSession
 
 SUFFIX = ".proof"
 
@@ -39,7 +34,7 @@ def read_hash(session: ConnectedSession, path: str) -> str | None:
         saved = json.loads(text)
         digest = str(saved["sha256"])
         state = (saved["size"], saved["written"])
-    except (ValueError, TypeError, KeyError, RecursionError):
+    except ValueError, TypeError, KeyError, RecursionError:
         # The state file is truncated, or is somebody else's file. The file has to be read.
         return None
     is_sha256 = re.fullmatch("[0-9a-f]{64}", digest) is not None

@@ -9,13 +9,10 @@ because there is no other way to read the state of a cluster. The service and it
 deleted afterwards.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ....formats.states import StartSetting
 from ....hosts import diagnosis, recording
@@ -46,9 +43,7 @@ from .share import Share
 from .smb import Endpoint
 from .smb_errors import RpcFailed
 from .starter import ServiceStarter
-
-if TYPE_CHECKING:
-    from ....hosts.console.channel_defaults import Source
+lazy from ....hosts.console.channel_defaults import Source
 
 __all__ = ["Endpoint", "RpcSession", "open_files"]
 
@@ -443,7 +438,7 @@ class RpcSession(ConnectedSession):
         r"""Return the direct members of the local Administrators group as ``DOMAIN\name``, or None if that fails."""
         try:
             return self.attempt_and_record("administrators", None, lambda link: rpc_members.administrators(link.pipes))
-        except (CommandFailed, Unreachable):
+        except CommandFailed, Unreachable:
             return None
 
     def is_administrator(self) -> bool | None:

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Errors of SMB and RPC calls, with their meaning and a remedy for the operator."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from ....hosts.errors import LOGON_REFUSED, CommandFailed, HostError, Unreachable

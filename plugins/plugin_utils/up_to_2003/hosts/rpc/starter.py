@@ -3,11 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Detached jobs on hosts without schtasks.exe. A temporary service with the job's account starts each job once."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ....hosts.console.job_starter import JobReading, Starter, Trial
 from ....hosts.errors import CommandFailed, ConnectionLost, Refused
@@ -15,10 +12,8 @@ from . import file_operations
 from . import services as rpc_services
 from .commands import PREFIX, command_line
 from .smb_errors import RpcFailed, SmbFailed
-
-if TYPE_CHECKING:
-    from .connection import ConnectedSession
-    from .link import Link
+lazy from .connection import ConnectedSession
+lazy from .link import Link
 
 _LOGON_FAILED = 1069
 _PROCESS_ABORTED = 1067

@@ -3,8 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reads the version of a program from the few relevant bytes of its file ([V], PE format)."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable
 
@@ -21,7 +19,7 @@ def file_version(read: Read) -> str | None:
     """Return the version from VS_FIXEDFILEINFO, as in ``6.5.7638.1``, or None if the file has none or is no program."""
     try:
         return _file_version(read)
-    except (struct.error, IndexError):
+    except struct.error, IndexError:
         return None
 
 

@@ -8,8 +8,6 @@ A group's home is the node on which it belongs after the update. The draft is th
 step that is added, so ``draft.cluster`` returns the cluster as it will be at that point.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from ....formats.states import StepName

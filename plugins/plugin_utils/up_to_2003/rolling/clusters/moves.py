@@ -7,8 +7,6 @@
 A group's home is the node on which it belongs after the update. A node's turn is its update.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from typing import Any

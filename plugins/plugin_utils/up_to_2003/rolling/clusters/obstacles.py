@@ -6,8 +6,6 @@
 They are not refused in advance, because a plan that never needs that step is good.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

@@ -11,8 +11,6 @@ route that it finds has the fewest outages. Among equal routes the best one leav
 each of the others is offline once more when it is moved home.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 

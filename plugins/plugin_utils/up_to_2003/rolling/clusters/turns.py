@@ -12,8 +12,6 @@ resources of Exchange are online, too. Its home is the node on which it belongs 
 limit its possible owners to the nodes that support its version.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ....rolling.data_format import GroupLeft, Step, Turn, VirtualServerSteps

@@ -12,8 +12,6 @@ Network Name and Physical Disk are online, and MIXED while some resources of Exc
 ``problems.add`` is the released name of the rule that is broken; ``one-away``: only one node may be out of service.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 

@@ -14,8 +14,6 @@ A turn is the update of one node. The draft is the plan in the making: it simula
 the update. ``draft.outages[...]["roll"]`` counts the user downtime during the turns.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from ....formats.states import StepName, StepPhase

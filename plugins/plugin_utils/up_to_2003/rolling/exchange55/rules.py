@@ -13,8 +13,6 @@ while only its IP Address, Network Name and Physical Disk are online, and MIXED 
 online, too. ``require`` raises an error of the planner if its condition is false.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ....formats.states import ServiceState

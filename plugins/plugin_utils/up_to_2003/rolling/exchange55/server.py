@@ -10,8 +10,6 @@ hotfix stops and starts the necessary services itself [V, MS06-003]. None of thi
 services are resources, and the cluster's registry checkpoints overwrite the changes of the optimizer [V, Q278464].
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ....formats.results import FollowUp

@@ -4,8 +4,6 @@
 
 """The planner's data on Exchange 5.5 on one server, except its level: services, optimizer, add-ons."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 
