@@ -10,10 +10,10 @@ from typing import Any
 
 from ansible.utils.vars import load_extra_vars
 
-from ..plugin_utils.actions.action import ControlAction
 from ..plugin_utils.actions.awx import awx_variable
+from ..plugin_utils.actions.base.action import ControlAction
+from ..plugin_utils.actions.base.results import format_epoch
 from ..plugin_utils.actions.folders import record_folder
-from ..plugin_utils.actions.results import format_epoch
 from ..plugin_utils.exchange.directory.controller import Directory
 from ..plugin_utils.files import atomic_files
 from ..plugin_utils.files.text import decode

@@ -5,8 +5,8 @@
 
 from typing import Any, ClassVar
 
-from ..plugin_utils.actions.action import HostAction, Session
-from ..plugin_utils.actions.arguments import ArgumentRules
+from ..plugin_utils.actions.base.action import HostAction, Session
+from ..plugin_utils.actions.base.arguments import ArgumentRules
 from ..plugin_utils.exchange.state_files import approved_plan
 from ..plugin_utils.run.plan_text import pack
 

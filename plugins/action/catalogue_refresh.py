@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ..plugin_utils.actions import guide_sources
-from ..plugin_utils.actions.action import ControlAction
+from ..plugin_utils.actions.base.action import ControlAction
 from ..plugin_utils.actions.folders import control_file, folders
 from ..plugin_utils.exchange.catalogue import catalogue_file, guide_file, guide_months
 from ..plugin_utils.exchange.catalogue.check import CatalogueError

@@ -5,8 +5,8 @@
 
 from typing import Any, ClassVar
 
-from ..plugin_utils.actions.action import HostAction, Session
-from ..plugin_utils.actions.arguments import ArgumentRules
+from ..plugin_utils.actions.base.action import HostAction, Session
+from ..plugin_utils.actions.base.arguments import ArgumentRules
 from ..plugin_utils.rolling.data_format import Step, no_step
 from ..plugin_utils.up_to_2003.exchange.state_files import owners
 

@@ -10,9 +10,9 @@ from typing import Any
 
 from ansible.utils.vars import load_extra_vars
 
+from ..plugin_utils.actions.base.update_action import UpdateAction
 from ..plugin_utils.actions.confirmation_file import find_file, read_confirmations, write_confirmations
 from ..plugin_utils.actions.questions import ask
-from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.ansible_internals import FREE_FORM
 from ..plugin_utils.formats.update import Update
 from ..plugin_utils.gates.run import RELEASE_NOTES

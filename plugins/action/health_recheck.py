@@ -5,12 +5,10 @@
 
 from typing import Any
 
-from ..plugin_utils.actions import health_baseline
-from ..plugin_utils.actions.action import Session
-from ..plugin_utils.actions.health_action import HealthAction
-from ..plugin_utils.actions.health_messages import TITLES, describe_problems, remedies, web_cure
+from ..plugin_utils.actions.base.action import Session
+from ..plugin_utils.actions.base.health_action import HealthAction
+from ..plugin_utils.actions.base.update_action import UpdateAction
 from ..plugin_utils.actions.run_identity import other_run
-from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.exchange.catalogue.modern_exchange import read_installed
 from ..plugin_utils.exchange.guards import verification
 from ..plugin_utils.exchange.maintenance import incomplete_recovery, obsolete_state
@@ -21,6 +19,8 @@ from ..plugin_utils.exchange.servers.service_health import SERVICES, read_instal
 from ..plugin_utils.exchange.state_files import lock_file
 from ..plugin_utils.exchange.state_files.server_record import MAINTENANCE, UNRECOVERED
 from ..plugin_utils.formats.health import FailedHealth, RecheckResult, unknown_health
+from ..plugin_utils.health import baseline as health_baseline
+from ..plugin_utils.health.messages import TITLES, describe_problems, remedies, web_cure
 from ..plugin_utils.hosts.errors import HostError
 
 

@@ -8,10 +8,10 @@ from functools import partial
 from typing import Any
 
 from ..plugin_utils.actions import reinstall_request, windows_update
-from ..plugin_utils.actions.action import Session
+from ..plugin_utils.actions.base.action import Session
+from ..plugin_utils.actions.base.server_name_action import ServerNameAction
+from ..plugin_utils.actions.base.update_action import UpdateAction
 from ..plugin_utils.actions.run_identity import other_run
-from ..plugin_utils.actions.server_name_action import ServerNameAction
-from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.dag.offline_advice import describe_other_requests
 from ..plugin_utils.exchange.guards.verification import shows_update
 from ..plugin_utils.exchange.installer.wmi_recovery import SetupAtWork

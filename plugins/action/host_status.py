@@ -6,9 +6,9 @@
 from contextlib import suppress
 from typing import Any
 
-from ..plugin_utils.actions import account_options
-from ..plugin_utils.actions.action import HostAction, Session, display
+from ..plugin_utils.actions.base.action import HostAction, Session, display
 from ..plugin_utils.actions.cmdlets import exchange_shell, order_shell_servers
+from ..plugin_utils.actions.logon import account_options
 from ..plugin_utils.actions.run_identity import other_run
 from ..plugin_utils.exchange.servers import health_pages
 from ..plugin_utils.exchange.servers.health_pages import PAGES

@@ -7,11 +7,11 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
-from ..plugin_utils.actions import account_options
-from ..plugin_utils.actions.action import display
-from ..plugin_utils.actions.client_inventory import ClientInventoryAction
+from ..plugin_utils.actions.base.action import display
+from ..plugin_utils.actions.base.client_inventory import ClientInventoryAction
+from ..plugin_utils.actions.base.results import EXPECTED_ERRORS
 from ..plugin_utils.actions.cmdlets import organization_shell
-from ..plugin_utils.actions.results import EXPECTED_ERRORS
+from ..plugin_utils.actions.logon import account_options
 from ..plugin_utils.cmdlets.result_fields import Answer
 from ..plugin_utils.cmdlets.shell import ExchangeShell
 from ..plugin_utils.exchange.servers import client_services

@@ -5,7 +5,7 @@
 
 from typing import Any
 
-from ..plugin_utils.actions.action import ControlAction
+from ..plugin_utils.actions.base.action import ControlAction
 from ..plugin_utils.actions.folders import control_file, folders
 from ..plugin_utils.exchange.catalogue.folder_report import examine_folders
 from ..plugin_utils.hosts.errors import Refused, sentence

@@ -5,7 +5,7 @@
 
 from typing import Any
 
-from ..plugin_utils.actions.action import ControlAction
+from ..plugin_utils.actions.base.action import ControlAction
 from ..plugin_utils.actions.custom_tasks.inspection import CustomTasks
 from ..plugin_utils.actions.custom_tasks.planned_tasks import changed_tasks, copy_of, is_planned
 from ..plugin_utils.exchange.installer.medium import changed_since_plan

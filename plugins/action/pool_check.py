@@ -6,10 +6,8 @@
 from contextlib import suppress
 from typing import Any
 
-from ..plugin_utils.actions import health_baseline
-from ..plugin_utils.actions.action import HostAction, Session
-from ..plugin_utils.actions.health_messages import describe_problems, remedies, web_cure
-from ..plugin_utils.actions.update_action import UpdateAction
+from ..plugin_utils.actions.base.action import HostAction, Session
+from ..plugin_utils.actions.base.update_action import UpdateAction
 from ..plugin_utils.exchange.installer.operator_call import withdraw_call
 from ..plugin_utils.exchange.maintenance import incomplete_recovery
 from ..plugin_utils.exchange.maintenance.maintenance_base import identify_server
@@ -20,6 +18,8 @@ from ..plugin_utils.exchange.servers.service_health import NOT_RUNNING, SERVICES
 from ..plugin_utils.facts.pool_member import read_member
 from ..plugin_utils.formats.action_results import PoolResult
 from ..plugin_utils.formats.host import read_host_facts
+from ..plugin_utils.health import baseline as health_baseline
+from ..plugin_utils.health.messages import describe_problems, remedies, web_cure
 from ..plugin_utils.hosts.addresses import without_brackets
 from ..plugin_utils.hosts.boot_times import has_restarted_since, read_boot_stamp
 from ..plugin_utils.hosts.errors import WaitTimeout

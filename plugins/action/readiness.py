@@ -7,10 +7,10 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
+from ..plugin_utils.actions.base.update_action import UpdateAction
 from ..plugin_utils.actions.confirmation_file import usable_confirmations
 from ..plugin_utils.actions.custom_tasks.unreachable_tasks import WATCH
 from ..plugin_utils.actions.run_window import window_of_run
-from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.exchange.catalogue.security_updates import catalogue_date
 from ..plugin_utils.exchange.servers.mail_verdict import OBSTACLE_REMEDY, describe_obstacles
 from ..plugin_utils.formats import run_clock

@@ -5,7 +5,7 @@
 
 from typing import Any
 
-from ..plugin_utils.actions.action import Session
+from ..plugin_utils.actions.base.action import Session
 from ..plugin_utils.formats.action_results import LockResult
 from ..plugin_utils.formats.host import DirectoryServer, no_facts
 from ..plugin_utils.formats.incoming import read_as

@@ -6,8 +6,8 @@
 from dataclasses import replace
 from typing import Any
 
-from ..plugin_utils.actions.action import WIDTH, ControlAction
 from ..plugin_utils.actions.awx import awx_variable
+from ..plugin_utils.actions.base.action import WIDTH, ControlAction
 from ..plugin_utils.actions.custom_tasks.unreachable_tasks import WATCH
 from ..plugin_utils.actions.lost_output import begin_last_lines
 from ..plugin_utils.actions.recording.last_lines import next_command

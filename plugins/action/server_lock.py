@@ -7,9 +7,9 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from ..plugin_utils.actions.action import Session
+from ..plugin_utils.actions.base.action import Session
+from ..plugin_utils.actions.base.server_name_action import ServerNameAction
 from ..plugin_utils.actions.run_identity import is_abandoned, is_own_maintenance, other_run
-from ..plugin_utils.actions.server_name_action import ServerNameAction
 from ..plugin_utils.exchange.maintenance import component_requests, obsolete_state, offline_by_setup
 from ..plugin_utils.exchange.maintenance.maintenance_status import how_to_end_maintenance
 from ..plugin_utils.exchange.servers.exchange_info import read_exchange

@@ -5,8 +5,8 @@
 
 from typing import Any
 
-from ..plugin_utils.actions.action import Session
-from ..plugin_utils.actions.front_end_action import FrontEndAction
+from ..plugin_utils.actions.base.action import Session
+from ..plugin_utils.actions.base.front_end_action import FrontEndAction
 from ..plugin_utils.exchange.maintenance import incomplete_recovery
 from ..plugin_utils.exchange.servers.service_health import forget_what_runs, start_what_ran
 from ..plugin_utils.formats.results import Result

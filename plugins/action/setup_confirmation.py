@@ -5,9 +5,9 @@
 
 from typing import Any
 
-from ..plugin_utils.actions.action import Session
-from ..plugin_utils.actions.operator_action import OperatorAction
-from ..plugin_utils.actions.update_action import UpdateAction
+from ..plugin_utils.actions.base.action import Session
+from ..plugin_utils.actions.base.operator_action import OperatorAction
+from ..plugin_utils.actions.base.update_action import UpdateAction
 from ..plugin_utils.exchange.installer import confirmation_call
 from ..plugin_utils.formats.results import Result
 

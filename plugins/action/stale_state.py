@@ -5,7 +5,7 @@
 
 from typing import Any
 
-from ..plugin_utils.actions.action import HostAction, Session
+from ..plugin_utils.actions.base.action import HostAction, Session
 from ..plugin_utils.actions.run_identity import other_run
 from ..plugin_utils.exchange.installer import ended_jobs
 from ..plugin_utils.exchange.maintenance import configuration_backup, obsolete_state

@@ -9,8 +9,8 @@ from typing import Any
 from ansible import context
 from ansible.utils.vars import load_extra_vars
 
-from ..plugin_utils.actions.action import ControlAction
 from ..plugin_utils.actions.awx import awx_variable
+from ..plugin_utils.actions.base.action import ControlAction
 from ..plugin_utils.actions.playbook_starts import is_our_playbook
 from ..plugin_utils.actions.run_window import window_of_run
 from ..plugin_utils.actions.terminal import Terminal, foreground_terminal

@@ -13,11 +13,11 @@ from typing import Any
 from ansible import context
 from ansible.utils.vars import load_extra_vars
 
-from ..plugin_utils.actions.action import ControlAction
-from ..plugin_utils.actions.setting_variables import place_of
+from ..plugin_utils.actions.base.action import ControlAction
+from ..plugin_utils.actions.settings.setting_variables import place_of
+from ..plugin_utils.actions.settings.variable_sources import VariableSources
 from ..plugin_utils.actions.timer import timer_context, timer_questions
 from ..plugin_utils.actions.timer.timer_vault import VaultKey, choose_key, read_vault
-from ..plugin_utils.actions.variable_sources import VariableSources
 from ..plugin_utils.files import limits
 from ..plugin_utils.hosts.errors import Refused
 from ..plugin_utils.settings.first_inventory import CONFIGURATION

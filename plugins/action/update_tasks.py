@@ -6,10 +6,10 @@
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
-from ..plugin_utils.actions.action import HostAction, Session
-from ..plugin_utils.actions.arguments import ArgumentRules
-from ..plugin_utils.actions.results import recorded_step
-from ..plugin_utils.actions.update_action import UpdateAction
+from ..plugin_utils.actions.base.action import HostAction, Session
+from ..plugin_utils.actions.base.arguments import ArgumentRules
+from ..plugin_utils.actions.base.results import recorded_step
+from ..plugin_utils.actions.base.update_action import UpdateAction
 from ..plugin_utils.exchange.installer import task_update_progress
 from ..plugin_utils.exchange.maintenance import incomplete_recovery
 from ..plugin_utils.formats.action_results import ErrorDetails, details_of

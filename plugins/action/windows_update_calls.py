@@ -8,8 +8,8 @@ from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
 
-from ..plugin_utils.actions.action import HostAction, Session
-from ..plugin_utils.actions.restarts import wait_after_restart
+from ..plugin_utils.actions.base.action import HostAction, Session
+from ..plugin_utils.actions.waiting.restarts import wait_after_restart
 from ..plugin_utils.exchange.installer.install_timeouts import windows_update_timeout
 from ..plugin_utils.exchange.installer.task_update_progress import save_answer, wait_for_windows
 from ..plugin_utils.exchange.state_files import restart_marks

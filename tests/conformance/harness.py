@@ -21,8 +21,8 @@ from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
 from ansible_collections.mailops.exchange.lab.invariants import leftovers
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import INVENTORY, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.capture import CaptureBuffer, save_over
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.capture.document import write
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import printable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import recording

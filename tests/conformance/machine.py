@@ -21,8 +21,8 @@ from ansible.template import Templar
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import own_connection
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import plain
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.results import plain
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.ansible_winrm_options import value_for

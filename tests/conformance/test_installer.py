@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.builds import DATA, load_data
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.windows_installer import find_causes
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import running_installers

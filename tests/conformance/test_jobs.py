@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.job_starter import ScheduledTask, Trial
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     CommandFailed,

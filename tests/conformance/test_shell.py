@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import local_shell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.cmdlet_errors import (
     CmdletFailed,

@@ -10,7 +10,7 @@ from typing import Any
 from unittest.mock import patch
 
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.action import ControlAction
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 
 

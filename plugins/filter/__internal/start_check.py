@@ -13,18 +13,20 @@ from ansible.inventory.manager import InventoryManager, split_host_pattern
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.display import Display
 from ansible.utils.vars import load_extra_vars
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import survey_answers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx import (
     awx_variable,
     blank_extra_vars,
     slicing_problem,
     window_of_workflow,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import load_kerberos_configuration
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.kerberos import load_kerberos_configuration
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.own_play.tag_selection import select_by_tags
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.own_play.written_plays import has_only_our_parts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.playbook_starts import PLAYBOOKS, is_our_playbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.setting_variables import broken_credential
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings import survey_answers
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings.setting_variables import (
+    broken_credential,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.plugin_names import RECORD_CALLBACK
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.play_settings import HOSTS, HOSTS_REMEDY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import settings

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 from datetime import UTC, datetime
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import ticket_end
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon import ticket_end
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.timer import timer_dates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import dates, statement_text, window
 

@@ -10,7 +10,7 @@ from ansible.vars.plugins import get_vars_from_inventory_sources
 
 from ..ansible_internals import inventory_of, inventory_sources, names_set_by_tasks
 from ..settings.spec import PREFIX, settings
-from .setting_defaults import read_setting
+from .settings.setting_defaults import read_setting
 
 _COMPANIONS = {
     "setup_user": "setup_password",

@@ -12,7 +12,7 @@ from ..settings.run_checks import Problem, VariablesByHost, run_problem
 from ..timer import run_folder
 from ..updates.reinstall import VARIABLE
 from .awx import awx_variable
-from .survey_answers import SERVERS, limit_of_survey
+from .settings.survey_answers import SERVERS, limit_of_survey
 from .user import scheduler
 
 

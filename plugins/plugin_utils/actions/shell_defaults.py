@@ -8,7 +8,7 @@ from typing import Any
 
 from ..settings.spec import PREFIX, settings
 from ..wording.servers import same_server
-from .setting_defaults import read_site_setting
+from .settings.setting_defaults import read_site_setting
 
 _HOST_VARIABLE = "exchange_roll_shell"
 _RUN_VARIABLE = "exchange_roll_shell_once"

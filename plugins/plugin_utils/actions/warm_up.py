@@ -18,7 +18,7 @@ from ansible.plugins.loader import connection_loader, filter_loader, lookup_load
 from ..exchange.catalogue import load as catalogue
 from ..hosts.run_folder import RunFacts
 from .ansible_config import temporary_folder
-from .kerberos import load_kerberos_configuration
+from .logon.kerberos import load_kerberos_configuration
 
 RPC_IS_USED = "a host has the connection rpc"
 """A fact of the run. Only a worker learns a host's connection, which may be a template."""

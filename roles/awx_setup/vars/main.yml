@@ -249,7 +249,7 @@ awx_setup_ask_maintenance:
     required: true
     default: restarted
 
-# plugin_utils/actions/survey_answers.py reads these two.
+# plugin_utils/actions/settings/survey_answers.py reads these two.
 awx_setup_ask_reinstall:
   - question_name: Server
     question_description: >-

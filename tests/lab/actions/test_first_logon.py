@@ -26,8 +26,9 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.protocols.ntlm import Accounts, SpnegoError
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import cmdlets
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import lockout_guard, reachability
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon import lockout_guard
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.lockout_guard import try_on_one_host_first
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting import reachability
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     NotTried,
     PasswordRefused,

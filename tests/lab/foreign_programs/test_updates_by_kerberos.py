@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import has_ticket
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.kerberos import has_ticket
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 from ...support.services import kdc

@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import session_to

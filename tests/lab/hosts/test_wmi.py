@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.windows.clock import Course
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor.checks import check_exchange
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.lockout_guard import try_on_one_host_first
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import product_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_job import SetupJob
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.shares import (

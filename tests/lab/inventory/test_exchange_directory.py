@@ -22,7 +22,7 @@ from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lost_settings import LossFinder
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings.lost_settings import LossFinder
 
 TOOL = Path(sys.executable).parent / "ansible-inventory"
 ESTATE: dict[str, Any] = {

@@ -20,7 +20,7 @@ from unittest.mock import patch
 
 from jinja2 import Environment, StrictUndefined
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import plain
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.results import plain
 from ansible_collections.mailops.exchange.tests.lab.own_play.examples import (
     WHERE,
     at_site,

@@ -18,7 +18,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import specification as pages
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base import specification as pages
 from ansible_collections.mailops.exchange.tests.lab.own_play.examples import WHERE, documentation, examples
 from ansible_collections.mailops.exchange.tests.lab.own_play.stage import OURS, Outcome, Stage
 from ansible_collections.mailops.exchange.tests.lab.own_play.variations import SPELLINGS, Variation, variations

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import lockout_guard
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon import lockout_guard
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 

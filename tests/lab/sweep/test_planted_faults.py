@@ -10,7 +10,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import absences, restarts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting import absences, restarts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.job_install import JobInstall
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart import NODE_LOST_SECONDS
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.actions import lost_node

@@ -11,7 +11,7 @@ from types import SimpleNamespace
 
 from ansible.parsing.dataloader import DataLoader
 from ansible_collections.mailops.exchange.plugins.action import catalogue_refresh
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import update_action
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base import update_action
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.builds import load_data
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_document import parse_document
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_months import make_guide

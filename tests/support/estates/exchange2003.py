@@ -12,7 +12,7 @@ from unittest.mock import patch
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import action as base_action
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base import action as base_action
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import open_files
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make, on
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of

@@ -22,8 +22,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import called
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.systems import TODAY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import connection as connections
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import lockout_guard
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.connection import HostConnection
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon import lockout_guard
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Output
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session

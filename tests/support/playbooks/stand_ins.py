@@ -14,8 +14,8 @@ from unittest.mock import patch
 import yaml
 
 from ansible.plugins.callback import CallbackBase
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import plain
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.action import ControlAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.results import plain
 from ansible_collections.mailops.exchange.tests.support.playbooks.imitated_ansible import Doer
 from ansible_collections.mailops.exchange.tests.support.playbooks.in_process import InProcess
 

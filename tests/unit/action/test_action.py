@@ -10,7 +10,7 @@ from typing import Any, ClassVar
 import pytest
 
 from ansible.errors import AnsibleActionFail
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction, HostAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.action import ControlAction, HostAction
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     CommandFailed,
     ConnectionLost,

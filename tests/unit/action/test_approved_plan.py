@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import plan_inputs
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.plan import plan_inputs
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.rehearsal_report import report_path
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.saved_plans import unpack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.plan_text import pack

@@ -15,8 +15,8 @@ import pytest
 from ansible.errors import AnsibleError
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.arguments import find_secrets
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.action import ControlAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.arguments import find_secrets
 from ansible_collections.mailops.exchange.tests.unit.action.specifications import NAMES, specification
 
 from ...support.sessions.action_runner import make, run

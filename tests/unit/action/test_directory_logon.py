@@ -25,7 +25,7 @@ from ansible_collections.mailops.exchange.plugins.action import (
     directory_info,
     first_inventory,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import is_kerberos_chosen
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.kerberos import is_kerberos_chosen
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 from ansible_collections.mailops.exchange.tests.support.services.directory_servers import server
 

@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import health_baseline as baseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.incomplete_recovery import (
     is_current,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health import baseline
 
 SATURDAY = datetime(2026, 10, 17, 22, tzinfo=UTC).timestamp()
 DAY = 86400

@@ -3,10 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The advice after a failed health check."""
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.health_messages import remedies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.standalone_databases import (
     NOT_MOUNTED_ON,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health.messages import remedies
 
 
 def test_a_database_that_another_member_does_not_mount_is_switched_over() -> None:

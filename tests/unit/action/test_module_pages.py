@@ -5,7 +5,7 @@
 
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import read_documentation
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.specification import read_documentation
 
 PUBLIC = sorted(path.stem for path in (Path(__file__).parents[3] / "plugins/modules").glob("*.py"))
 MAX_WORDS = 60

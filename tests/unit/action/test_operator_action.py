@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import operator_action
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.operator_action import WIDTH, Terminal
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base import operator_action
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.operator_action import WIDTH, Terminal
 
 COMMAND = f"    echo {'what it said ' * 12}> C:\\mailops\\FAILED.txt"
 

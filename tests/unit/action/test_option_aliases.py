@@ -11,8 +11,8 @@ import pytest
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.action import ControlAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.specification import (
     OptionSpec,
     default_settings,
     option_aliases,

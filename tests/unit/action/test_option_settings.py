@@ -12,7 +12,7 @@ import yaml
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.specification import (
     default_settings,
     site_defaults,
     specification,

@@ -10,7 +10,9 @@ from unittest.mock import MagicMock
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.password_lookup import password_lookup_notice
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.password_lookup import (
+    password_lookup_notice,
+)
 from ansible_collections.mailops.exchange.tests.unit.action.site import Site, servers
 
 STORE = "{{ lookup('community.hashi_vault.hashi_vault', 'secret=mail token=Token1') }}"

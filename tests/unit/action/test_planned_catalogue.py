@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The tasks after a plan get the catalogue exactly as that plan has read it."""
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import planned_catalogue
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.planned_catalogue import Catalogue
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.plan import planned_catalogue
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.plan.planned_catalogue import Catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.harmful import harmful
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import RunState

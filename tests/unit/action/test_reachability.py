@@ -11,9 +11,10 @@ from typing import Any, ClassVar
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import lockout_guard, reachability
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.action import HostAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon import lockout_guard
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.account_options import Account
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting import reachability
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     LOGON_REFUSED,
     NO_DNS,

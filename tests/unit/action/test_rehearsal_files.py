@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.run import clean
 from ansible_collections.mailops.exchange.plugins.action import patch_report
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.reachability import remember_change
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting.reachability import remember_change
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import rehearsal
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer import run_folder

@@ -8,9 +8,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import repetition
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import IN_TURN, HostAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.action import IN_TURN, HostAction
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.playbook_starts import APPLY
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting import repetition
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.preparations import MailStaysOffline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.legacy_loader import legacy_for_node

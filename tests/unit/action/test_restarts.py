@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import restarts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting import restarts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import Clock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event, RegistryReading

@@ -11,7 +11,7 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import Times, hide, plain
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.results import Times, hide, plain
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import Clock, RehearsalClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import sentence
 

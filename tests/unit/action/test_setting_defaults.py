@@ -11,8 +11,10 @@ import pytest
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.setting_defaults import apply_setting_defaults
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.action import ControlAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings.setting_defaults import (
+    apply_setting_defaults,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, settings
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 

@@ -8,7 +8,7 @@ import os
 import pytest
 
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import site_files
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings import site_files
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import ticket_end
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon import ticket_end
 
 HOUR = 3600
 KERBEROS = {"mailops_exchange_transport": "kerberos"}

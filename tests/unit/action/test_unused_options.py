@@ -7,8 +7,8 @@ from importlib import import_module
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import specification
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.unused_options import UNUSED
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.specification import specification
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.unused_options import UNUSED
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.upgrade_command import UNUSED_UPGRADE_COMMAND
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import two_nodes
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make

@@ -11,7 +11,7 @@ import pytest
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.vars.manager import VariableManager
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.credential_hints import hints
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.credential_hints import hints
 
 
 def told(folder: Path, content: str, name: str = "hosts.ini", host: str = "mbx1", **arrived: str) -> list[str]:

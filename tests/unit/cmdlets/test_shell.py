@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.lab.powershell.calls import Calls
 from ansible_collections.mailops.exchange.lab.powershell.pools import Pool
 from ansible_collections.mailops.exchange.lab.powershell.server import DOWN, POOL_STOPPED, UP
 from ansible_collections.mailops.exchange.lab.protocols import soap
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.lockout_guard import try_on_one_host_first
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import runspace_pool, values
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.cmdlet_errors import (
     CmdletFailed,

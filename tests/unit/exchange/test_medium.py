@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.plan_content import without_outdated_copies
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.plan.plan_content import without_outdated_copies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import medium, medium_hashes
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.channel_defaults import Source

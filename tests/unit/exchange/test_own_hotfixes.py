@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.plan_content import _cover_updates
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.plan.plan_content import _cover_updates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.hotfixes import describe_own_hotfix
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load

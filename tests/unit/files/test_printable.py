@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import hide
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.results import hide
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import printable
 
 

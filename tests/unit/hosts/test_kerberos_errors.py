@@ -7,7 +7,7 @@ import errno
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import trying
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.lockout_guard import trying
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import libraries
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import LOGON_REFUSED, NO_KDC, Unreachable

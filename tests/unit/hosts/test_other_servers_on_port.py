@@ -13,7 +13,7 @@ import pytest
 import requests
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.lockout_guard import try_on_one_host_first
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, NotTried, Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import prepare

@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.lab.windows.cluster import NOT_RUNNING
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.reachability import remember_change
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting.reachability import remember_change
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Output

@@ -17,9 +17,9 @@ from ansible_collections.mailops.exchange.lab.powershell import mail
 from ansible_collections.mailops.exchange.lab.protocols import weather
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.tables import table
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.mail_servers import read_mail_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health.mail_servers import read_mail_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed
 from ansible_collections.mailops.exchange.tests.support.estates.modern import shell_options

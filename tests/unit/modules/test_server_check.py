@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.action import cluster_info, server_check
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting.restarts import remember_restart
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import FAILED_IN_LOG
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import SP1, SP2, run_task

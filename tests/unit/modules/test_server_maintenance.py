@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.plugins.action import dag_hold, server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.cmdlets import order_shell_servers
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting.restarts import remember_restart
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.dag_member import Membership
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.service_snapshot import (
     take_snapshot,

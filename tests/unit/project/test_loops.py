@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import changes_hosts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.specification import changes_hosts
 
 ROOT = Path(__file__).resolve().parents[3]
 PREFIX = "mailops.exchange."

@@ -5,7 +5,9 @@
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.survey_answers import unknown_server_problem
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings.survey_answers import (
+    unknown_server_problem,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.last_resort import hide_quoted
 

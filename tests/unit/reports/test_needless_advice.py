@@ -7,7 +7,9 @@ import shlex
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.setting_meaning import find_mistake_in_stated
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings.setting_meaning import (
+    find_mistake_in_stated,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.command_line import repeats_mistake
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import NextStep
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import slips

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import recorded_step
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.results import recorded_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.follow_up import backups_due
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.durations import (
     estimate_seconds,

@@ -11,7 +11,7 @@ from ansible import context
 from ansible.errors import AnsibleOptionsError
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.vars import load_extra_vars
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.typed_command import spell_out
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings.typed_command import spell_out
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.command_line import command
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import HIDDEN, scrub, scrub_strictly
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import specification
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.specification import specification
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import options
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.digest import verified_digests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.draft import Options

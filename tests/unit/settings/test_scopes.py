@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import default_settings
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.specification import default_settings
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import scopes
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import GivenVariable, check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, Setting, settings

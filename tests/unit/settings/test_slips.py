@@ -8,7 +8,7 @@ from datetime import datetime
 import pytest
 
 from ansible import context
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.typed_options import connection_problems
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings.typed_options import connection_problems
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import slips, window
 
 GROUPS = {"all": ["ex1", "ex2.contoso.example", "mail", "ex4", "DC1"], "DAG1": ["ex1", "ex4"], "Spare": ["ex4"]}

@@ -10,8 +10,6 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import health_baseline
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.health_messages import remedies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.incomplete_recovery import (
     IncompleteRecovery,
     is_current,
@@ -30,6 +28,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
     service_problems,
     still_wanted,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health import baseline as health_baseline
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health.messages import remedies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.service_rules import ServerServices
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.store_rules import ListedStores
 

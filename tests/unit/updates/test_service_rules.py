@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.health_baseline import services_against_pool
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.service_health import list_to_save
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health.baseline import services_against_pool
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.service_rules import ServerServices
 
 RUNS = {"state": "running", "start_type": "auto"}

@@ -15,7 +15,7 @@ from ...files import limits
 from ...rolling.data_format import ContentRow
 from ...run.places import Place
 from ..ansible_config import temporary_folder
-from ..plan_content import of_task_file
+from ..plan.plan_content import of_task_file
 from .inspection import CustomTasks, Use
 from .row_names import file_item, is_item_of, item_row_name
 

@@ -26,7 +26,7 @@ from ansible.plugins.loader import action_loader, add_all_plugin_dirs
 
 from ...ansible_internals import FREE_FORM
 from ...files import limits
-from ..setting_variables import place_of
+from ..settings.setting_variables import place_of
 from .row_names import file_item, role_item
 
 COLLECTION = "mailops.exchange"

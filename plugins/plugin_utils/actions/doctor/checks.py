@@ -44,9 +44,9 @@ from ...updates.unreadable_directory import no_exchange_problem
 from ...updates.versions import is_modern
 from ...wording.counts import format_count
 from ...wording.servers import short
+from ..base.specification import specification
 from ..cmdlets import LOCAL, exchange_shell
-from ..lockout_guard import guard_for_controllers
-from ..specification import specification
+from ..logon.lockout_guard import guard_for_controllers
 from . import doctor_readings
 
 _LEGACY_LIBRARY = "impacket"

@@ -26,6 +26,8 @@ from ...formats.host import DirectoryServer, Exchange
 from ...formats.mail_tests import TURNED_OFF
 from ...formats.states import DoctorVerdict
 from ...formats.update import Update
+from ...health.mail_flow import Sender
+from ...health.mail_servers import read_mail_servers, with_health_mailbox
 from ...hosts.computer import computer_name
 from ...hosts.diagnosis import Finding
 from ...hosts.errors import HostError, Unreachable, Unreadable
@@ -34,8 +36,6 @@ from ...hosts.session import Session
 from ...hosts.winrm.wmi.session import WindowsSession
 from ...hosts.winrm.wmi.tasks import check_task_lists
 from ...updates.versions import is_modern
-from ..mail_flow import Sender
-from ..mail_servers import read_mail_servers, with_health_mailbox
 
 TITLES = {
     "server_readings": "Reading Windows",

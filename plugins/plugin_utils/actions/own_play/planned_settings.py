@@ -13,7 +13,7 @@ from ...settings.check import GivenVariable, check, is_collection_variable
 from ...settings.planned import Snapshot
 from ...settings.spec import PREFIX
 from ...settings.table import RUN_SETTINGS
-from ..setting_variables import Variables, place_of
+from ..settings.setting_variables import Variables, place_of
 from .written_plays import WrittenPlay, is_template, only_run, role_parameters
 
 _HOOKS = f"{PREFIX}hooks"

@@ -11,7 +11,7 @@ from ...hosts.errors import Refused
 from ...timer.answers import read_answers
 from ...timer.site_variables import SETTINGS_FILE
 from ..folders import folders
-from ..variable_sources import VariableSources
+from ..settings.variable_sources import VariableSources
 
 
 def hidden_change_notices(variables: Mapping[str, Any], loader: Any, templar: Any, group: str) -> list[str]:

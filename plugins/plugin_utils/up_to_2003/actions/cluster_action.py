@@ -7,7 +7,7 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from ...actions.action import HostAction
+from ...actions.base.action import HostAction
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
 from ..cluster.service import read_service_state

@@ -4,7 +4,7 @@
 """Find out whether the inventory's upgrade command would run, while the virtual server still has mail."""
 
 from ...actions.delegation import SettingSource
-from ...actions.setting_defaults import read_site_setting
+from ...actions.settings.setting_defaults import read_site_setting
 from ...hosts.console.commands import check_single_line
 from ...hosts.errors import Refused
 from ...hosts.session import Session

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import NoReturn
 
-from ...actions.absences import give_up_host, is_given_up
+from ...actions.waiting.absences import give_up_host, is_given_up
 from ...exchange.directory.entries import has_service_pack
 from ...formats.cluster import STAY_ONLINE_TYPES, ServerEvent
 from ...formats.forecast import Forecast

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.lockout_guard import try_on_one_host_first
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import restart
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import (
     has_restarted_since,

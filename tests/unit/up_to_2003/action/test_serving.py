@@ -8,7 +8,7 @@ import copy
 import pytest
 
 from ansible_collections.mailops.exchange.lab.exchange.servers import set_virtual_server
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.absences import give_up_host
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.waiting.absences import give_up_host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.actions import rescue_nodes

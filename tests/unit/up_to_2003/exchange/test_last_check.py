@@ -6,17 +6,17 @@
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.aging import fill_log
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.health_baseline import stores_to_mention
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.health_messages import (
-    describe_problems,
-    remedies,
-)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import (
     DATABASES,
     FULL_LOG,
     HealthCheck,
     compare_health,
     judge_virtual_servers,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health.baseline import stores_to_mention
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health.messages import (
+    describe_problems,
+    remedies,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.servers.last_check import LastCheck

@@ -7,7 +7,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.health_messages import remedies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import (
     DATABASES,
     DISMOUNTED_IN_LOG,
@@ -16,6 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
     Difference,
     compare_health,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health.messages import remedies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.servers.store_mounts import (
     store_problems,

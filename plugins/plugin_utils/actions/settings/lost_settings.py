@@ -1,0 +1,261 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the settings that are written, but do not reach a playbook of this collection.
+
+There is one rule, and it does not know why a setting is lost. Ansible notes the file and line of each key that it
+loads. So each setting in the text of the site's files must be one that Ansible holds, from that very line, for a host
+of the inventory. Otherwise it is lost, unless it would change nothing in this run.
+
+If a setting is lost in a way that passes, widen the search in ``site_files.py``. Add no detector for that way.
+"""
+
+import os
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import cache
+from itertools import product
+from pathlib import Path
+from typing import Any
+
+from jinja2 import Environment, TemplateError, nodes
+
+from ansible import context
+from ansible.errors import AnsibleError
+from ansible.utils.vars import load_extra_vars
+
+from ...ansible_internals import ciphertext_of, inventory_of, inventory_sources, names_set_by_tasks
+from ...hosts import rehearsal
+from ...run.own_play import GROUP
+from ...settings import scopes
+from ...settings.check import GivenVariable, is_collection_variable, setting_of
+from ...settings.lost import LostLine, LostSettings, short_name
+from ...settings.planned import READ_BEFORE_ROLE, READ_BY_ROLE_AND_OTHERS
+from ...settings.run_checks import VariablesByHost
+from ...settings.table import RUN_SETTINGS
+from ...settings.values import read
+from ...settings.written_keys import UNKNOWN, WrittenKey
+from ...wording.repeated_parts import with_line
+from ..logon.password_prompt import is_prompted
+from ..own_play.written_plays import importing_folders, is_template, own_play_folders
+from .setting_variables import file_and_line
+from .site_files import SiteFiles
+
+_CONNECTION_VARIABLE = re.compile(r"ansible_(connection|host|port|user|password|(psrp|winrm)_\w+)")
+_is_setting = cache(is_collection_variable)
+_Counts = Callable[[str], bool]
+"""Whether a variable has an effect where it is set."""
+
+
+class LossFinder:
+    """Searches for one play. ``servers``: those of the run, with the settings that they have."""
+
+    def __init__(self, play: Any, loader: Any, hostvars: Any, servers: VariablesByHost) -> None:
+        """Save what the run has."""
+        self._loader = loader
+        self._hostvars = hostvars
+        self._inventory = inventory_of(hostvars)
+        self._raw_variables = cache(hostvars.raw_get)
+        self._servers = {host: scopes.by_setting(variables) for host, variables in servers.items()}
+        self._given = [variable for variables in servers.values() for variable in variables]
+        self._files = SiteFiles(loader, inventory_sources(hostvars))
+        self._importing_folders = importing_folders(loader, play)
+        self._own_play_folders = own_play_folders(loader, play)
+        self._stronger_than_files = {*play.vars, *load_extra_vars(loader)}
+        # A setting such as "{{ dry_run | default(false) }}" is also lost with the line that sets dry_run.
+        lacking = (_undefined_names({**self._raw_variables(host), **play.vars}) for host in servers)
+        self._lacking = set().union(*lacking) - self._stronger_than_files
+
+    def find(self, other_hosts: Sequence[str] = ()) -> LostSettings:
+        """Return what is lost. ``other_hosts``: further ones that the run contacts, such as domain controllers."""
+        lines = list(self._lost_lines())
+        connection_variables = list(dict.fromkeys(self._lost_connection_variables([*self._servers, *other_hosts])))
+        return LostSettings(
+            lines, list(filter(self._is_blanked, self._given)), connection_variables, self._files.unread
+        )
+
+    def _lost_lines(self) -> Iterator[LostLine]:
+        entities = list(self._entities())
+        loaded = self._loaded_files(entities)
+        files = self._files.find(self._importing_folders, {entity.name for _kind, entity, _counts in entities})
+        # Each of thousands of hosts may have a vault, which takes time to open.
+        written = {file: self._files.search(file, self._is_wanted, opens_vault=file not in loaded) for file in files}
+
+        held = _HeldVariables(self._is_wanted)
+        for _kind, entity, counts in entities:
+            held.add(entity.vars, counts)
+        for host in self._servers:
+            # The plugins for variables, such as sops, have already served these hosts.
+            held.add(self._raw_variables(host), _always)
+        for file in filter(written.get, loaded):
+            with suppress(AnsibleError, ValueError):
+                content = self._loader.load_from_file(file, cache="none")
+                for counts in loaded[file] if isinstance(content, Mapping) else ():
+                    held.add(content, counts)
+
+        for file, keys in written.items():
+            for key in keys:
+                if not held.has(key, file, keys) and not all(
+                    self._changes_nothing(key, host) for host in self._servers
+                ):
+                    yield LostLine(key.name, file, key.line)
+
+    def _is_wanted(self, name: str) -> bool:
+        return _is_setting(name) or name in self._lacking
+
+    def _entities(self) -> Iterator[tuple[str, Any, _Counts]]:
+        """Yield each host, and each group with hosts: the folder of its files, itself, and which settings it uses."""
+        settings, *_others = self._servers.values()
+        members = self._inventory.get_groups_dict()
+        controllers = set(members.get(scopes.value_of("controllers", settings), ()))
+        controllers -= set(members.get(scopes.value_of("hosts", settings), ()))
+        entities = [("group_vars", group, members[name]) for name, group in self._inventory.groups.items()]
+        entities += [("host_vars", host, [name]) for name, host in self._inventory.hosts.items()]
+        for kind, entity, hosts in entities:
+            if server := next((host for host in hosts if host in self._servers), None):
+                yield kind, entity, self._raw_variables(server).__contains__
+            elif hosts:
+                yield kind, entity, _counts_for_controller if controllers.issuperset(hosts) else _always
+            elif entity.name == GROUP:
+                yield kind, entity, _counts_for_role
+
+    def _loaded_files(self, entities: Sequence[tuple[str, Any, _Counts]]) -> dict[str, list[_Counts]]:
+        """Return the variable files that Ansible loads for some host, each with the settings that count in it."""
+        loaded = defaultdict(list)
+        inventory_folders = self._files.inventory_folders
+        for folder, (kind, entity, counts) in product(inventory_folders | self._own_play_folders, entities):
+            for file in self._files.files_of(folder / kind, entity.name):
+                loaded[file].append(counts if folder in inventory_folders else _counts_for_role)
+        return loaded
+
+    def _changes_nothing(self, key: WrittenKey, host: str) -> bool:
+        """Return whether a server has the value anyway, or something stronger than any file decides."""
+        setting = short_name(key.name)
+        stronger = [*self._stronger_than_files, *(names_set_by_tasks(self._hostvars, host) or ())]
+        if setting and setting in map(short_name, stronger):
+            return True
+        given = self._servers[host].get(setting)
+        as_written = self._raw_variables(host).get(key.name, UNKNOWN)
+        return _has_value(key, given.value if given else None) or _has_value(key, as_written)
+
+    def _is_blanked(self, variable: GivenVariable) -> bool:
+        """Return whether a setting is lost with an undefined variable that it names."""
+        setting = setting_of(variable.name)
+        # A secret may be in a vault that is loaded only where it is needed, and a user's play has its own variables.
+        if not variable.is_undefined or not setting or setting.no_log:
+            return False
+        return not (self._own_play_folders and _counts_for_role(variable.name))
+
+    def _lost_connection_variables(self, hosts: Sequence[str]) -> Iterator[LostLine]:
+        """Yield those next to an importing playbook that a host lacks. A lab has its own."""
+        if rehearsal.is_running():
+            return
+        typed = {
+            "ansible_connection": context.CLIARGS.get("connection"),
+            "ansible_user": context.CLIARGS.get("remote_user"),
+        }
+        provided = self._stronger_than_files | ({"ansible_password"} if is_prompted() else set())
+        for host, folder in product(hosts, sorted(set(self._importing_folders) - self._files.inventory_folders)):
+            in_run = {**typed, **self._raw_variables(host)}
+            groups = self._inventory.get_host(host).get_groups()
+            files = [file for group in groups for file in self._files.files_of(folder / "group_vars", group.name)]
+            for file in (*files, *self._files.files_of(folder / "host_vars", host)):
+                for key in self._files.search(file, _CONNECTION_VARIABLE.fullmatch):
+                    if key.name not in provided and not _may_be_same(key.value, in_run.get(key.name)):
+                        yield LostLine(key.name, file, key.line)
+                # Elsewhere, a locked vault is most likely that of other hosts.
+                if file in self._files.locked:
+                    self._files.unread[file] = "is a vault that this run cannot open"
+
+
+class _HeldVariables:
+    """The wanted variables that Ansible holds, by the places that it has noted for them."""
+
+    def __init__(self, is_wanted: Callable[[str], bool]) -> None:
+        self._is_wanted = is_wanted
+        self._by_place: dict[tuple[str, str], list[Any]] = defaultdict(list)
+        self._without_place: dict[str, list[Any]] = defaultdict(list)
+
+    def add(self, variables: Mapping[Any, Any], counts: _Counts) -> None:
+        """Add those of a group, a host or a file."""
+        for name in (key for key in variables if self._is_wanted(str(key)) and counts(str(key))):
+            value = variables[name]
+            # If a later line replaces the value, the key keeps its place.
+            places = [(file, line) for file, line in map(file_and_line, (name, value)) if line and Path(file).is_file()]
+            for file, line in places:
+                self._by_place[str(name), with_line(os.path.realpath(file), line)].append(value)
+            if not places:
+                self._without_place[str(name)].append(value)
+
+    def has(self, key: WrittenKey, file: str, keys_of_file: Sequence[WrittenKey]) -> bool:
+        """Return whether Ansible holds a key from its line. Where it has noted none, as for JSON, the value decides."""
+        place = (key.name, with_line(file, key.line))
+        if place not in self._by_place:
+            return any(key.value is UNKNOWN or _has_value(key, value) for value in self._without_place[key.name])
+        values = self._by_place[place]
+        if key.value is UNKNOWN or any(_has_value(key, value) for value in values):
+            return True
+        # Another file may override it. But if its own file has the key twice, this line never counts.
+        return not any(
+            other.name == key.name and other.line > key.line and _has_value(other, value)
+            for other, value in product(keys_of_file, values)
+        )
+
+
+def _always(_variable: str) -> bool:
+    return True
+
+
+def _counts_for_controller(variable: str) -> bool:
+    """Return whether a domain controller may use a setting. Those of the whole run come from the servers."""
+    return short_name(variable) not in RUN_SETTINGS
+
+
+def _counts_for_role(variable: str) -> bool:
+    """Return whether it is enough that a user's play with the role has a setting."""
+    return short_name(variable) not in READ_BEFORE_ROLE | READ_BY_ROLE_AND_OTHERS
+
+
+def _has_value(key: WrittenKey, value: Any) -> bool:
+    """Return whether a key's value means the same as another one. Nothing is templated or decrypted."""
+    if key.value is UNKNOWN or value is UNKNOWN or ciphertext_of(value):
+        return False
+    with suppress(AnsibleError, RecursionError):
+        if key.value == value:
+            return True
+        if setting := setting_of(key.name):
+            meaning, mistakes = read(setting, key.value)
+            return not mistakes and read(setting, value) == (meaning, mistakes)
+    return False
+
+
+def _may_be_same(written: Any, in_run: Any) -> bool:
+    """Return whether a host has a connection variable, and not visibly another value."""
+    return in_run is not None and (written is UNKNOWN or bool(ciphertext_of(in_run)) or str(in_run) == str(written))
+
+
+def _undefined_names(variables: Mapping[str, Any]) -> set[str]:
+    """Return the undefined variables that the settings name, also by way of others."""
+    used = set(filter(_is_setting, map(str, variables)))
+    to_read = list(used)
+    while to_read:
+        with suppress(TemplateError, RecursionError):
+            named = _names_in_templates(variables.get(to_read.pop()))
+            to_read += named - used
+            used |= named
+    return used - {*variables, "hostvars", "vars"}
+
+
+def _names_in_templates(value: Any) -> set[str]:
+    """Return the variables that the templates in a value read. They are only parsed."""
+    if isinstance(value, Mapping | list):
+        items = value.values() if isinstance(value, Mapping) else value
+        return set().union(*map(_names_in_templates, items))
+    if not isinstance(value, str) or not is_template(value):
+        return set()
+    template = Environment().parse(str(value))
+    names = list(template.find_all(nodes.Name))
+    functions = {call.node.name for call in template.find_all(nodes.Call) if isinstance(call.node, nodes.Name)}
+    return {name.name for name in names} - {name.name for name in names if name.ctx != "load"} - functions
