@@ -29,6 +29,7 @@ NOT_COPIED = frozenset(
         "ask",
         "setup_user",
         "setup_password",
+        "product_key",
         "mail_test",
         "mail_port",
         "web_port",
