@@ -18,6 +18,7 @@ GUARDED_OUTPUT = {
 
 # It needs its own process, because this one has already imported the collection.
 COMPARE = r"""
+import ast
 import sys
 import types
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor  # The module adds each at its first use.
@@ -55,8 +56,8 @@ def list_attributes():
 
 
 def resolved(value):
-    "Return what a lazy import of Python 3.15 stands for, because its first use replaces it."
-    if isinstance(value, getattr(types, "LazyImportType", ())):
+    "Return what a lazy import stands for, because its first use replaces it."
+    if isinstance(value, types.LazyImportType):
         with suppress(ImportError):
             return value.resolve()
     return value
@@ -77,6 +78,7 @@ for name in libraries:
 for module in list(sys.modules.values()):
     getattr(module, "__file__", None)  # Some modules of cryptography save each attribute at its first use.
 Cipher(algorithms.AES(bytes(16)), modes.CBC(bytes(16))).encryptor()  # The first cipher uses many of them.
+ast.unparse(ast.Pass())  # The first call imports a class into the module.
 before = list_attributes()
 import_collection()
 after = list_attributes()
@@ -86,15 +88,33 @@ for owner, attributes in before.items():
     is_table, now = owner.endswith("[]"), after.get(owner, {})
     for name in () if owner.startswith("re._cache") else attributes if is_table else attributes | now:
         old, new = resolved(attributes.get(name, missing)), resolved(now.get(name, missing))
-        # Python 3.14 saves the annotations of a class when somebody asks for them.
+        # Python saves the annotations of a class when somebody asks for them.
         if old is not new and not str(name).startswith("__annotat"):
             print(owner, name)
 """
 
 
-def test_importing_the_collection_replaces_nothing_outside() -> None:
-    environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".cache" / "tree")}
-    command = [sys.executable, "-c", COMPARE, str(ROOT)]
+def list_replacements(collections: Path) -> set[str]:
+    environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(collections), "PYTHONPATH": str(collections)}
+    command = [sys.executable, "-c", COMPARE, collections / "ansible_collections/mailops/exchange"]
     done = subprocess.run(command, capture_output=True, text=True, env=environment)
     assert done.returncode == 0, done.stderr
-    assert set(done.stdout.splitlines()) == GUARDED_OUTPUT, done.stderr
+    return set(done.stdout.splitlines())
+
+
+def test_importing_the_collection_replaces_nothing_outside() -> None:
+    assert list_replacements(ROOT / ".cache" / "tree") == GUARDED_OUTPUT
+
+
+def test_a_lazy_import_hides_no_replacement_and_its_use_is_none(tmp_path: Path) -> None:
+    (tmp_path / "library.py").write_text("lazy from colorsys import hls_to_rgb, rgb_to_hls\n")
+    plugins = tmp_path / "ansible_collections/mailops/exchange/plugins"
+    plugins.mkdir(parents=True)
+    (plugins / "planted.py").write_text(
+        "import library\n"
+        "lazy import netrc\n"
+        "library.hls_to_rgb(0, 0, 0)\n"
+        "library.rgb_to_hls = print\n"
+        "netrc.netrc.authenticators = print\n"
+    )
+    assert list_replacements(tmp_path) == {"library rgb_to_hls", "netrc.netrc authenticators"}

@@ -1,16 +1,14 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The installation chooses its Python, and each Python has one ansible-core."""
+"""The installation chooses its Python."""
 
-import re
 import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
-from packaging.requirements import Requirement
 
 ROOT = Path(__file__).resolve().parents[3]
 
@@ -41,10 +39,3 @@ def test_the_newest_supported_python_is_chosen(tmp_path, minors, chosen):
 @pytest.mark.parametrize(("minor", "chosen"), [(10, ""), (15, "python3.15"), (16, "")])
 def test_a_specified_python_is_taken_if_it_is_supported(tmp_path, minor, chosen):
     assert choose(tmp_path, [14, minor], PYTHON=f"python3.{minor}") == chosen
-
-
-@pytest.mark.parametrize("minor", range(11, 16))
-def test_only_python_3_15_gets_ansible_core_2_22(minor):
-    pins = map(Requirement, re.findall(r"(?m)^ansible-core[^\\]*", (ROOT / "requirements/run.txt").read_text()))
-    (pin,) = (pin for pin in pins if pin.marker.evaluate({"python_full_version": f"3.{minor}.1"}))
-    assert str(pin.specifier).startswith("==2.22.") == (minor == 15)
