@@ -102,6 +102,7 @@ ROWS: dict[str, tuple[Scope, Reader]] = {
     "optimizer_timeout": (Scope.SERVER, Reader.ROLE),
     "overrides": (Scope.RUN, Reader.START),
     "passive_cluster_service": (Scope.RUN, Reader.START),
+    "product_key": (Scope.SERVER, Reader.ROLE_AND_OTHERS),
     "queue_timeout": (Scope.SERVER, Reader.ROLE),
     "reach_timeout": (Scope.SERVER, Reader.ROLE),
     "records": (Scope.RUN, Reader.START),
