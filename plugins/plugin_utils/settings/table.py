@@ -32,7 +32,7 @@ class Reader(Enum):
     ROLE_AND_OTHERS = auto()
     """The role, and other parts of the run. Any difference is a mistake."""
     OTHER = auto()
-    """The setting is for another playbook, or is the answer of custom tasks. It is not compared."""
+    """The setting is for another playbook or the record, or is the answer of custom tasks. It is not compared."""
 
 
 ROWS: dict[str, tuple[Scope, Reader]] = {
@@ -140,6 +140,7 @@ ROWS: dict[str, tuple[Scope, Reader]] = {
     "step_tasks.stage_package": (Scope.SERVER, Reader.START),
     "stop_after": (Scope.RUN, Reader.START),
     "take_over": (Scope.RUN, Reader.START),
+    "ticket": (Scope.RUN, Reader.OTHER),
     "update": (Scope.RUN, Reader.ROLE_AND_OTHERS),
     "upgrade_command": (Scope.SERVER, Reader.ROLE),
     "upgrade_method": (Scope.RUN, Reader.ROLE_AND_OTHERS),
