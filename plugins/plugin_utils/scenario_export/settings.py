@@ -26,6 +26,7 @@ NOT_COPIED = frozenset(
         "rehearsal",
         "rehearsed",
         "approved_plan",
+        "ticket",
         "ask",
         "setup_user",
         "setup_password",
