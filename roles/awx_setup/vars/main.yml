@@ -174,6 +174,14 @@ awx_setup_ask_update:
     type: text
     required: false
     default: "{{ awx_setup_update | mailops.exchange.awx_value('awx_setup_update') }}"
+awx_setup_ask_ticket:
+  - question_name: Change ticket
+    question_description: >-
+      Any text, such as CHG0031337. The plan and the change record show it. Leave blank to use the inventory's setting.
+    variable: mailops_exchange_ticket
+    type: text
+    required: false
+    default: ""
 awx_setup_ask_window:
   - question_name: Maintenance window start
     question_description: >-
@@ -325,7 +333,7 @@ awx_setup_templates:
     survey_spec:
       name: ""
       description: ""
-      spec: "{{ awx_setup_ask_update + awx_setup_ask_branch }}"
+      spec: "{{ awx_setup_ask_update + awx_setup_ask_ticket + awx_setup_ask_branch }}"
   - name: "{{ awx_setup_prefix }} ready"
     playbook: ready.yml
     description: >-
@@ -363,6 +371,7 @@ awx_setup_templates:
       description: ""
       spec: >-
         {{ awx_setup_ask_update
+           + awx_setup_ask_ticket
            + awx_setup_ask_stated
            + awx_setup_ask_window
            + awx_setup_ask_plan
@@ -386,7 +395,7 @@ awx_setup_templates:
     survey_spec:
       name: ""
       description: ""
-      spec: "{{ awx_setup_ask_maintenance + awx_setup_ask_ignore_window }}"
+      spec: "{{ awx_setup_ask_maintenance + awx_setup_ask_ticket + awx_setup_ask_ignore_window }}"
   - name: "{{ awx_setup_prefix }} reinstall"
     playbook: reinstall.yml
     ask_job_type_on_launch: true
@@ -399,6 +408,7 @@ awx_setup_templates:
       spec: >-
         {{ awx_setup_ask_reinstall
            + awx_setup_ask_update
+           + awx_setup_ask_ticket
            + awx_setup_ask_stated
            + awx_setup_ask_ignore_window
            + awx_setup_ask_mail }}
@@ -467,7 +477,12 @@ awx_setup_workflow:
   survey_spec:
     name: ""
     description: ""
-    spec: "{{ awx_setup_ask_update + awx_setup_ask_stated + awx_setup_ask_window + awx_setup_ask_mail }}"
+    spec: >-
+      {{ awx_setup_ask_update
+         + awx_setup_ask_ticket
+         + awx_setup_ask_stated
+         + awx_setup_ask_window
+         + awx_setup_ask_mail }}
   workflow_nodes: "{{ awx_setup_workflow_nodes }}"
 
 # The update gets the digest of the approved plan, and the maintenance window that the first job has resolved.
