@@ -188,6 +188,14 @@ SITUATIONS = {
         breaks={"2003_cluster": ON_THE_ACTIVE_NODE},
         is_uncalled=True,
     ),
+    "other_server_dies": Situation(
+        watched="2003_two_servers",
+        habits="both_servers_at_once reports_nothing",
+        fault={"on": "install", "do": "die", "at": "files"},
+        strikes_other_server=True,
+        stops=1,
+        setups=2,
+    ),
     "called_server_fails": Situation(
         watched="2003_two_servers",
         habits="both_servers_at_once",

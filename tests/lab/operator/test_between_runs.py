@@ -145,6 +145,28 @@ def test_a_security_update_that_comes_after_the_plan_gets_one_restart(tmp_path: 
         assert "nobody has checked" in done.last_lines.lower()
 
 
+def test_a_security_update_that_fails_after_the_plan_is_repeated(tmp_path: Path) -> None:
+    estate = copy.deepcopy(ESTATES["se_dag"])
+    for host in estate["hosts"].values():
+        host["setup"] = {"minutes": 2}
+    with window(tmp_path, estate, method="command") as played:
+        played.lab.may_break(11, 12, 13, because="an administrator updates the member that has the databases")
+        others = []
+
+        def update_the_other(host: Host) -> None:
+            other = played.other_server(host)
+            others.append(other.name)
+            host.setup["minutes"] = 40
+            # The services run again, and the new build stays.
+            played.strike(other, {"on": "install", "do": "roll_back", "at": "files"})
+            played.install_by_hand(other.name)
+
+        at_first_setup(played.lab, update_the_other)
+        assert played.type("apply", mailops_exchange_install_timeout=7200).run.outcome == "done"
+        assert played.histories[others[0]].setups == 2
+        assert played.failed_servers() == []
+
+
 @pytest.mark.parametrize(("mark", "is_named"), [("servicing", False), ("renames", True)])
 def test_a_pending_restart_of_an_updated_server_is_named_unless_it_is_that_of_windows(
     tmp_path: Path, mark: str, is_named: bool

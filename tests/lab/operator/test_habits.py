@@ -50,6 +50,7 @@ RELEASE = [
     "passive_node_first-5.5_cluster-watched",
     "both_servers_at_once-2003_two_servers-watched",
     "other_server_fails-2003_cluster-watched",
+    "other_server_dies-2003_two_servers-watched",
     "runs_later_update-se-watched",
     "overlooks_the_mark-se-watched",
     "half_installs-se-watched",

@@ -82,6 +82,8 @@ class InstallOutcome(SetupOutcome):
     """As in ``Verdict``."""
     unchecked_log: NotRequired[str]
     """Where the log is of a Setup that no run has asked for."""
+    is_untimed: NotRequired[bool]
+    """True if such a Setup has stopped Exchange, at a time that no run has seen."""
 
 
 def job_of(session: Session, update: Update) -> Job:
@@ -244,6 +246,7 @@ def install(
     check_outage: Callable[[Exchange], None] | None = None,
     again: bool = False,
     lacking_since: str | None = None,
+    is_by_custom_tasks: bool = False,
 ) -> InstallOutcome:
     """Install the update, or continue an installation that was begun, and evaluate the outcome.
 
@@ -262,6 +265,7 @@ def install(
       without the server
     * ``again``: start the installer of a security update although the host has it
     * ``lacking_since``: the boot stamp of a plan that has found the update missing, with no Setup under way
+    * ``is_by_custom_tasks``: the site's tasks have installed the update for this run, and their success is its proof
 
     Invariants are read again immediately before the start: on a node of an Exchange 2000 or 2003 cluster the Cluster
     service is stopped, and no other installer is running. If another installation prevents the start, it is retried for
@@ -285,12 +289,21 @@ def install(
         return _result(installer, ManualInstall(task, replace(options, call=False)).resume(attempt, status))
 
     job = JobInstall(task, attempt, credentials, again=again)
+    is_untimed = False
     if state.phase in UNSTARTED_PHASES:
         if not again and marks.is_complete(session, installer, task.before):
-            return _result_of_installed_update(task, attempt, state, options, lacking_since)
+            if lacking_since is None:
+                return _result_of_installed_update(task, attempt, state)
+            stop_if_call_only(options)
+            result = _finish_uncalled_setup(task, state, lacking_since, is_by_custom_tasks=is_by_custom_tasks)
+            if result["success"]:
+                return result
+            session.progress(f"{installer.title} was installed after the plan, but Windows has logged no success")
+            is_untimed = True
         _check_and_prepare(task, credentials if method == "command" else None, check_outage)
         if method == "operator":
-            return _result(installer, ManualInstall(task, options).install(attempt if status == "waiting" else None))
+            verdict = ManualInstall(task, options).install(attempt if status == "waiting" else None)
+            return {**_result(installer, verdict), "is_untimed": is_untimed}
         if status == "waiting":
             withdraw_call(session, installer.folder)
         state = job.start()
@@ -298,7 +311,7 @@ def install(
     # Only after a successful start. A run that continues the installation does the same.
     incomplete_recovery.reset_health_baseline(session)
     stop_if_call_only(options)
-    return _result(installer, job.finish(job.wait(state)))
+    return {**_result(installer, job.finish(job.wait(state))), "is_untimed": is_untimed}
 
 
 def evaluate(
@@ -404,26 +417,27 @@ def _find_attempt(task: InstallTask, job: JobState) -> tuple[Attempt | None, Att
     return attempt, status
 
 
-def _result_of_installed_update(
-    task: InstallTask, attempt: Attempt | None, job: JobState, options: OperatorOptions, lacking_since: str | None
-) -> InstallOutcome:
+def _result_of_installed_update(task: InstallTask, attempt: Attempt | None, job: JobState) -> InstallOutcome:
     """Return the result for an update that is there without a job or an open attempt."""
-    session = task.session
-    installer = task.installer
-    evidence = Evidence([], log_was_written=True, job=job)
-    if lacking_since is None:
-        outcome = Outcome(
-            success=True, restart_required=is_restart_due(session, installer, attempt, NO_JOB, task.before)
-        )
-        return {**_result(installer, Verdict(outcome, evidence, task.before, task.before)), "changed": False}
-    stop_if_call_only(options)
+    needs_restart = is_restart_due(task.session, task.installer, attempt, NO_JOB, task.before)
+    outcome = Outcome(success=True, restart_required=needs_restart)
+    verdict = Verdict(outcome, Evidence([], log_was_written=True, job=job), task.before, task.before)
+    return {**_result(task.installer, verdict), "changed": False}
+
+
+def _finish_uncalled_setup(task: InstallTask, job: JobState, since: str, *, is_by_custom_tasks: bool) -> InstallOutcome:
+    """Return the result for an update that somebody else has installed since the plan."""
     try:
-        after, outcome = uncalled_setup.finish(task, lacking_since)
+        after, outcome = uncalled_setup.finish(task, since, needs_proof=not is_by_custom_tasks)
     except WaitTimeout as timeout:
-        timeout.typed_details["untimed"] = installer.kind.is_for_exchange
+        timeout.typed_details["untimed"] = task.installer.kind.is_for_exchange
         raise
-    result = _result(installer, Verdict(outcome, evidence, task.before, after))
-    return {**result, "changed": False, "unchecked_log": describe_operators_log(session, installer)}
+    verdict = Verdict(outcome, Evidence([], log_was_written=True, job=job), task.before, after)
+    result: InstallOutcome = {**_result(task.installer, verdict), "changed": False}
+    if not is_by_custom_tasks:
+        result["unchecked_log"] = describe_operators_log(task.session, task.installer)
+        result["is_untimed"] = task.installer.kind.is_for_exchange
+    return result
 
 
 def _check_and_prepare(
