@@ -15,7 +15,7 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from functools import cache
+from functools import cache, cached_property
 from itertools import product
 from pathlib import Path
 from typing import Any
@@ -24,23 +24,28 @@ from jinja2 import Environment, TemplateError, nodes
 
 from ansible import context
 from ansible.errors import AnsibleError
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.parsing.splitter import split_args
+from ansible.template import Templar, trust_as_template
 from ansible.utils.vars import load_extra_vars
 
 from ...ansible_internals import ciphertext_of, inventory_of, inventory_sources, names_set_by_tasks
+from ...files import printable
 from ...hosts import rehearsal
 from ...run.own_play import GROUP
-from ...settings import scopes
+from ...settings import lost_options, scopes
 from ...settings.check import GivenVariable, is_collection_variable, setting_of
 from ...settings.lost import LostLine, LostSettings, short_name
 from ...settings.planned import READ_BEFORE_ROLE, READ_BY_ROLE_AND_OTHERS
-from ...settings.run_checks import VariablesByHost
+from ...settings.run_checks import WINDOW_SETTINGS, Problem, VariablesByHost
 from ...settings.table import RUN_SETTINGS
 from ...settings.values import read
 from ...settings.written_keys import UNKNOWN, WrittenKey
 from ...wording.repeated_parts import with_line
+from ..awx import awx_variable
 from ..logon.password_prompt import is_prompted
-from ..own_play.written_plays import importing_folders, is_template, own_play_folders
-from .setting_variables import file_and_line
+from ..own_play.written_plays import importing_folders, imports_of, is_template, own_play_folders
+from .setting_variables import file_and_line, place_of
 from .site_files import SiteFiles
 
 _CONNECTION_VARIABLE = re.compile(r"ansible_(connection|host|port|user|password|(psrp|winrm)_\w+)")
@@ -54,6 +59,7 @@ class LossFinder:
 
     def __init__(self, play: Any, loader: Any, hostvars: Any, servers: VariablesByHost) -> None:
         """Save what the run has."""
+        self._play = play
         self._loader = loader
         self._hostvars = hostvars
         self._inventory = inventory_of(hostvars)
@@ -65,16 +71,71 @@ class LossFinder:
         self._own_play_folders = own_play_folders(loader, play)
         self._stronger_than_files = {*play.vars, *load_extra_vars(loader)}
         # A setting such as "{{ dry_run | default(false) }}" is also lost with the line that sets dry_run.
-        lacking = (_undefined_names({**self._raw_variables(host), **play.vars}) for host in servers)
-        self._lacking = set().union(*lacking) - self._stronger_than_files
+        self._lacking = self._undefined_helpers(_is_setting)
 
-    def find(self, other_hosts: Sequence[str] = ()) -> LostSettings:
+    def find(self, other_hosts: Sequence[str] = (), *, changes_servers: bool = True) -> LostSettings:
         """Return what is lost. ``other_hosts``: further ones that the run contacts, such as domain controllers."""
         lines = list(self._lost_lines())
         connection_variables = list(dict.fromkeys(self._lost_connection_variables([*self._servers, *other_hosts])))
+        # A stray quote shows in the words and in a key, and is one mistake.
+        options = list(self._dropped_words()) or list(self._hidden_keys())
+        options += self._lost_check_mode() if changes_servers else ()
         return LostSettings(
-            lines, list(filter(self._is_blanked, self._given)), connection_variables, self._files.unread
+            lines=lines,
+            blanked=list(filter(self._is_blanked, self._given)),
+            connection_variables=connection_variables,
+            unread_files=self._files.unread,
+            options=list({problem["what"]: problem for problem in options}.values()),
         )
+
+    def _variables_of_servers(self) -> Iterator[dict[str, Any]]:
+        return ({**self._raw_variables(host), **self._play.vars} for host in self._servers)
+
+    @cached_property
+    def _helpers(self) -> set[str]:
+        """The variables that the templates of the settings read."""
+        return set().union(*(_used_names(variables, _is_setting) for variables in self._variables_of_servers()))
+
+    def _undefined_helpers(self, is_setting: Callable[[str], bool]) -> set[str]:
+        """Return the variables that the templates of these settings read, and that their server lacks."""
+        undefined = (_used_names(each, is_setting) - each.keys() for each in self._variables_of_servers())
+        return set().union(*undefined) - self._stronger_than_files
+
+    def _dropped_words(self) -> Iterator[Problem]:
+        def is_setting(name: str) -> bool:
+            return _is_setting(name) or name in self._helpers or name in WINDOW_SETTINGS
+
+        for argument in context.CLIARGS.get("extra_vars") or ():
+            # Ansible reads any other one as YAML [V, load_extra_vars].
+            if not argument.startswith(("@", "{", "[")):
+                yield from lost_options.dropped_words(split_args(argument), is_setting, os.path.isfile)
+
+    def _hidden_keys(self) -> Iterator[Problem]:
+        extra_vars = load_extra_vars(self._loader)
+        # AWX adds the results of earlier jobs.
+        if not awx_variable(extra_vars, "job_id"):
+            for name, key, value in lost_options.hidden_keys(extra_vars):
+                file, line = file_and_line(key)
+                if self._would_change(WrittenKey(name, line or 0, UNKNOWN if ciphertext_of(value) else value)):
+                    yield lost_options.hidden_key(name, printable.line(place_of(key)) if file[:1] == "/" else "-e")
+
+    def _lost_check_mode(self) -> Iterator[Problem]:
+        extra_vars = load_extra_vars(self._loader)
+        if "rehearsal" in extra_vars and "rehearsal" not in self._helpers:
+            yield from lost_options.dry_run_without_prefix(extra_vars["rehearsal"])
+        for entry in imports_of(self._loader, self._play):
+            for keyword, value in entry.items():
+                if keyword == "check_mode" and self._may_be_true(value):
+                    yield lost_options.ignored_check_mode(printable.line(place_of(keyword)))
+
+    def _may_be_true(self, keyword: Any) -> bool:
+        """Evaluate a keyword of the user's own playbook, as Ansible has done when it loaded that."""
+        variables = {**next(self._variables_of_servers()), **load_extra_vars(self._loader)}
+        templar = Templar(loader=self._loader, variables=variables)
+        with suppress(AnsibleError):
+            value = templar.template(trust_as_template(keyword)) if isinstance(keyword, str) else keyword
+            return bool(boolean(value, strict=False))
+        return True
 
     def _lost_lines(self) -> Iterator[LostLine]:
         entities = list(self._entities())
@@ -97,9 +158,7 @@ class LossFinder:
 
         for file, keys in written.items():
             for key in keys:
-                if not held.has(key, file, keys) and not all(
-                    self._changes_nothing(key, host) for host in self._servers
-                ):
+                if not held.has(key, file, keys) and self._would_change(key):
                     yield LostLine(key.name, file, key.line)
 
     def _is_wanted(self, name: str) -> bool:
@@ -129,6 +188,9 @@ class LossFinder:
             for file in self._files.files_of(folder / kind, entity.name):
                 loaded[file].append(counts if folder in inventory_folders else _counts_for_role)
         return loaded
+
+    def _would_change(self, key: WrittenKey) -> bool:
+        return not all(self._changes_nothing(key, host) for host in self._servers)
 
     def _changes_nothing(self, key: WrittenKey, host: str) -> bool:
         """Return whether a server has the value anyway, or something stronger than any file decides."""
@@ -236,16 +298,16 @@ def _may_be_same(written: Any, in_run: Any) -> bool:
     return in_run is not None and (written is UNKNOWN or bool(ciphertext_of(in_run)) or str(in_run) == str(written))
 
 
-def _undefined_names(variables: Mapping[str, Any]) -> set[str]:
-    """Return the undefined variables that the settings name, also by way of others."""
-    used = set(filter(_is_setting, map(str, variables)))
-    to_read = list(used)
+def _used_names(variables: Mapping[str, Any], is_setting: Callable[[str], bool]) -> set[str]:
+    """Return the variables that these settings name, also by way of others."""
+    used: set[str] = set()
+    to_read = list(filter(is_setting, map(str, variables)))
     while to_read:
         with suppress(TemplateError, RecursionError):
             named = _names_in_templates(variables.get(to_read.pop()))
             to_read += named - used
             used |= named
-    return used - {*variables, "hostvars", "vars"}
+    return used - {"hostvars", "vars"}
 
 
 def _names_in_templates(value: Any) -> set[str]:
