@@ -14,7 +14,7 @@ products:
   "2019": {title: Microsoft Exchange Server 2019, version: "15.2", newest: 15.2.1748.10,
            updates: {1118: 7, 1258: 12, 1544: 4, 1748: 10}, uninstall: *uninstall}
   se: {title: Microsoft Exchange Server Subscription Edition, version: "15.2", newest: 15.2.2562.17,
-       updates: {2562: 17}, uninstall: *uninstall}
+       updates: {2562: 17, 2956: 4}, uninstall: *uninstall}
 # What preparing the directory leaves there: rangeUpper of the schema's ms-Exch-Schema-Version-Pt, objectVersion of the
 # organisation and of Microsoft Exchange System Objects, by the third part of the build [V, the vendor's document on
 # preparing Active Directory; for 2019 CU14 and later its CSS-Exchange, Get-ExchangeBuildVersionInformation.ps1].
@@ -27,6 +27,7 @@ prepared:
   exchange2019-cu14: {build: 1544, numbers: [17003, 16762, 13243]}
   exchange2019-cu15: {build: 1748, numbers: [17003, 16763, 13243]}
   exchangese-rtm: {build: 2562, numbers: [17003, 16763, 13243]}
+  exchangese-cu1: {build: 2956, numbers: [17003, 16764, 13243]}
 # What its setup works through, in this order: a component of each, and how it calls the role [V, published setup logs].
 setup_roles:
   languages: [Language Files, server]

@@ -104,9 +104,11 @@ packages:
   exchangese-rtm-kb5128895:
     {<<: *su, file: ExchangeSubscriptionEdition-KB5128895-x64-en.exe, product: se, hotfix: KB5128895,
      build: 15.2.2562.56}
-  # The build: [V, the vendor's CVE records]. They name no article.
+  # The builds: [V, the vendor's CSS-Exchange]; the articles: [V, rafaelpfister.ch].
   exchangese-rtm-2026-12-su:
-    {<<: *su, file: exchangese-rtm-2026-12-su.msp, product: se, hotfix: exchangese-rtm-2026-12-su, build: 15.2.2562.58}
+    {<<: *su, file: exchangese-rtm-2026-12-su.msp, product: se, hotfix: KB5133455, build: 15.2.2562.58}
+  exchangese-cu1-2026-12-su:
+    {<<: *su, file: exchangese-cu1-2026-12-su.msp, product: se, hotfix: KB5133456, build: 15.2.2956.6}
   # Cumulative updates, unpacked on the share. Builds: [V, the vendor's table]; license: whether the switch for it says
   # what becomes of diagnostic data [V since the cumulative updates of September 2021].
   exchange2013-cu23: &cu
@@ -118,6 +120,7 @@ packages:
     {<<: *cu, file: 'exchange2019-cu14\Setup.exe', product: "2019", build: 15.2.1544.4, license: diagnostic_data}
   exchange2019-cu15: {<<: *cu2019, file: 'exchange2019-cu15\Setup.exe', build: 15.2.1748.10}
   exchangese-rtm: {<<: *cu2019, file: 'exchangese-rtm\Setup.exe', product: se, build: 15.2.2562.17}
+  exchangese-cu1: {<<: *cu2019, file: 'exchangese-cu1\Setup.exe', product: se, build: 15.2.2956.4}
 # What an estate may name instead of the keys of several packages.
 releases:
   # The last one for Exchange 2013. Those for others in it are superseded, and no estate has them.
@@ -129,7 +132,7 @@ releases:
     - exchange2019-cu15-kb5128896
     - exchangese-rtm-kb5128895
 # These count among the newest updates, too. Their release has no entry above, because estates give its name to their own packages.
-newest: [exchangese-rtm-2026-12-su]
+newest: [exchangese-rtm-2026-12-su, exchangese-cu1-2026-12-su]
 # How the name of a package tells its language [R].
 languages:
   - {en: ENGLISH, de: GERMAN, it: ITALIAN}

@@ -174,6 +174,8 @@ class Update(_From):  # pylint: disable=inherit-non-class
     licence: str | None
     """The switch that accepts the licence."""
     tenant_configuration: str | None
+    fixes_until: NotRequired[str]
+    """The month of the last security update that it contains (2026-10), if later ones were out at its release."""
 
     # Only a security update of Exchange 2013 and later has these.
     cumulative_update: NotRequired[str]

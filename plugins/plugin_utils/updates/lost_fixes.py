@@ -7,13 +7,15 @@ A security update is for one CU, and a new CU needs its own [V, Microsoft's "Why
 Builds of two CUs cannot be compared, so the months of their releases are.
 """
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
+from ..formats.update import Update
 from . import security
 from .catalogue_age import REFRESH_CATALOGUE, last_patch_tuesday
 from .downloads import download_advice
 from .levels import has_package_path
-from .missing_releases import missing_updates, security_updates
+from .missing_releases import fixes_of_cu, missing_updates, security_updates
 from .patch_baseline import PatchBaseline
 from .versions import build_numbers
 
@@ -35,15 +37,16 @@ def find_lost_fixes(before: str, after: str, baseline: PatchBaseline) -> LostFix
     """Return what a server loses if a run takes it from one build to that of another CU, or None."""
     months = _release_months(baseline)
     has_unknown_fixes = _is_newer_than_known(before, months)
-    fixed_until = max((month for build, month in months.items() if _build_includes(before, build)), default="")
+    fixed_until = _fixed_until(before, months, baseline)
+    kept_until = _fixed_until(after, months, baseline)
     missing = missing_updates(baseline.catalogue, after)
     missing_months = [months.get(build_numbers(entry["result"]["build"])) for entry in missing]
-    if missing and (has_unknown_fixes or any(month and month <= fixed_until for month in missing_months)):
+    lacks_own_update = any(month and month <= fixed_until for month in missing_months)
+    # A month may have no package for the new CU, or none with a known build.
+    has_older_fixes = bool(kept_until) and kept_until < fixed_until and not _is_newer_than_known(after, months)
+    if lacks_own_update or has_older_fixes or (missing and has_unknown_fixes):
         problem = f"build {before} has fixes of a security update that build {after}, with which this run ends, lacks"
-        remedy = (
-            _SPECIFY_NEWEST if has_package_path(missing[-1]) else f"{download_advice(missing[-1:])} {_SPECIFY_NEWEST}"
-        )
-        return LostFixes(problem, remedy)
+        return LostFixes(problem, _how_to_keep(missing))
 
     if not has_unknown_fixes:
         return None
@@ -56,6 +59,19 @@ def find_lost_fixes(before: str, after: str, baseline: PatchBaseline) -> LostFix
     if _is_newer_than_known(after, months):
         return LostFixes(f"{problem}, and build {after} may lack its fixes", remedy)
     return LostFixes(f"{problem}, and this run ends with the older fixes of build {after}", remedy)
+
+
+def _how_to_keep(missing: Sequence[Update]) -> str:
+    """Return how to get the newest of the security updates that the new CU lacks."""
+    if not missing:
+        return _DOWNLOAD_NEWEST
+    return _SPECIFY_NEWEST if has_package_path(missing[-1]) else f"{download_advice(missing[-1:])} {_SPECIFY_NEWEST}"
+
+
+def _fixed_until(build: str, months: _MonthByBuild, baseline: PatchBaseline) -> str:
+    """Return the month of the last security update whose fixes a build is known to have, or "" if there is none."""
+    included = [month for other, month in months.items() if _build_includes(build, other)]
+    return max([fixes_of_cu(baseline.catalogue, build), *included])
 
 
 def _release_months(baseline: PatchBaseline) -> _MonthByBuild:

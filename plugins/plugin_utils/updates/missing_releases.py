@@ -45,6 +45,12 @@ def missing_releases(catalogue: Mapping[str, Update], exchange: Exchange) -> lis
     return sorted(missing, key=lambda entry: int(entry["result"]["service_pack"]))
 
 
+def fixes_of_cu(catalogue: Mapping[str, Update], build: object) -> str:
+    """Return the month up to which a build's cumulative update has the security fixes, or "" if its entry has none."""
+    its_cu = (entry for entry in catalogue.values() if "fixes_until" in entry and security.is_for_same_cu(entry, build))
+    return next((entry["fixes_until"] for entry in its_cu), "")
+
+
 def has_fixes_of(update: Update, build: object, catalogue: Mapping[str, Update]) -> bool:
     """Return whether a server has the fixes of a security update that is for another cumulative update (CU)."""
     month = security.release_month(update)
@@ -53,6 +59,8 @@ def has_fixes_of(update: Update, build: object, catalogue: Mapping[str, Update])
         security.has_update(entry, build) and security.release_month(entry) >= month for entry in of_its_cu
     ):
         return True
+    if month and month > (fixes_of_cu(catalogue, build) or month):
+        return False
     # A later CU contains them, unless it was out by then, and got a package of its own.
     has_later_cu = versions.build_numbers(build) > versions.build_numbers(update["result"]["build"])
     return has_later_cu and not (month and month in map(security.release_month, of_its_cu))

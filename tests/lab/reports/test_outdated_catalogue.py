@@ -31,7 +31,7 @@ SERVER = {"product": "se", "os": "server2022", "build": "15.2.2562.58", "update_
 JUNE = "exchangese-rtm-kb5999905"
 PACKAGES = {
     JUNE: {"kind": "hotfix", "product": "se", "build": "15.2.2562.64", "hotfix": "KB5999905", "file": "june.msp"},
-    "exchangese-cu1": {"kind": "cumulative_update", "product": "se", "build": "15.2.2956.6"},
+    "exchangese-cu1": {"kind": "cumulative_update", "product": "se", "build": "15.2.2956.4"},
 }
 
 
@@ -107,7 +107,7 @@ def test_the_doctor_names_the_catalogues_age(tmp_path, monkeypatch, capsys):
 
 def test_a_cumulative_update_that_loses_fixes_needs_an_override(tmp_path):
     with bench(site("exchangese-cu1", build="15.2.2562.64"), tmp_path) as lab:
-        assert "older fixes of build 15.2.2956.6" in " ".join(lab.run("plan").plan["notices"])
+        assert "that build 15.2.2956.4, with which this run ends, lacks" in " ".join(lab.run("plan").plan["notices"])
         run = lab.run()
         assert run.outcome == "refused"
         assert "security_fixes: build 15.2.2562.64" in problems(run)

@@ -50,18 +50,16 @@ def mistakes(releases: dict[str, Any]) -> Iterator[str]:
         day, before = str(release["date"]), day
         if not is_release(name) or day < before or (day[:7] != name[9:16] and "-v" not in name):
             yield f"{name}: expected a name such as exchange-2026-10-su, and a date in that month, after the last one"
-        if set(release) - {"date", "packages", "instead", "why", "afterwards", "unsure"}:
+        if set(release) - {"date", "packages", "instead", "why", "afterwards", "keys_by_release"}:
             yield f"{name}: one of its keys is unknown"
 
         if release.get("instead", name) not in releases:
             yield f"{name}: its replacement is unknown"
         for build, article in release["packages"].items():
             update, own = build_numbers(build)[:3], build_numbers(build)[3:]
-            # Whether such a build is the cumulative update itself may not be known.
-            least = 0 if build in release.get("unsure", ()) else 1
             if update not in last:
                 yield f"{name}: {build} is no build of an update in cumulative_updates.yml"
-            elif not least <= own[0] - last[update] <= LARGEST_STEP:
+            elif not 1 <= own[0] - last[update] <= LARGEST_STEP:
                 yield f"{name}: {build} does not follow the last build of its cumulative update"
             else:
                 last[update] = own[0]
@@ -105,6 +103,8 @@ def test_the_releases_have_no_mistake() -> None:
         ({"packages": {"15.2.2562.57": "KB513345"}}, "KB513345 is no new KB article"),
         ({"date": "2026-10-13"}, "a date in that month"),
         ({"insted": "exchange-2026-12-su"}, "keys is unknown"),
+        ({"unsure": {"15.2.2562.57": "a guess"}}, "keys is unknown"),
+        ({"packages": {"15.2.2956.4": "KB5133453"}}, "15.2.2956.4 does not follow"),
         ({"instead": "exchange-2026-12"}, "replacement is unknown"),
     ],
 )

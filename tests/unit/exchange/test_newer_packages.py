@@ -104,6 +104,8 @@ def test_other_files_do_no_harm(tmp_path: Path) -> None:
 )
 def test_only_a_signed_kb_number_fills_a_gap_of_the_catalogue(tmp_path: Path, file: str, labels: str, kb: str) -> None:
     (tmp_path / file).write_text(labels, encoding="utf-8")
-    entry = load([str(tmp_path)])["exchangese-rtm-2026-12-su"]
+    gap = tmp_path / "gap.yml"
+    gap.write_text("exchangese-rtm-2026-12-su: {kb: null}", encoding="utf-8")
+    entry = load([str(gap), str(tmp_path)])["exchangese-rtm-2026-12-su"]
     assert entry["kb"] == kb
     assert entry["package"]["sha256"] == "0" * 64

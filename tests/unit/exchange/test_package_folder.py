@@ -195,7 +195,6 @@ def test_the_medium_of_a_cumulative_update(packages: Path, tmp_path: Path, monke
 @pytest.mark.parametrize(
     ("name", "build", "key", "title"),
     [
-        ("ExchangeServerSE-x64-CU1.iso", (15, 2, 2956, 4), "exchangese-cu1", "Exchange Subscription Edition CU1"),
         ("ExchangeServerSE-x64-CU2.iso", (15, 2, 3311, 5), "exchangese-cu2", "Exchange Subscription Edition CU2"),
         ("a.iso", (15, 2, 3311, 5), "exchangese-15.2.3311", "Exchange Subscription Edition, build 15.2.3311.5"),
         # The name is that of another update.

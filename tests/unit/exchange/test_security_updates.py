@@ -79,9 +79,15 @@ def test_the_newest_cumulative_update_is_never_left_behind(tmp_path: Path) -> No
     assert found == {"15.2.1258.12": True, "15.2.1748.55": False, "15.2.2956.6": False, "15.2.3311.5": False}
 
 
-def test_remarks_on_a_build_carry_their_certainty() -> None:
-    notes = load()["exchangese-cu1-2026-12-su"]["notes"]
-    assert [note["sureness"] for note in notes] == ["V", "U"]
+def test_no_built_in_build_is_unsure() -> None:
+    """A build decides which updates a plan has, and whether a server loses fixes."""
+    unsure = [note["about"] for entry in load().values() for note in entry["notes"] if note["sureness"] == "U"]
+    assert unsure
+    assert [about for about in unsure if "build" in about or "result" in about] == []
+
+
+def test_a_package_keeps_the_key_that_it_had_without_its_article() -> None:
+    assert update_keys("kb5133456", load()) == ["exchangese-cu1-2026-12-su"]
 
 
 def test_the_newest_are_called_by_what_is_for_the_servers() -> None:

@@ -8,21 +8,24 @@ from datetime import date
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_file import published_update
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.downloads import download_link, where_to_find
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.guide import with_published
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.lost_fixes import find_lost_fixes
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.missing_releases import has_fixes_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patch_baseline import PatchBaseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.unclear_rows import describe_unclear_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import judge
 from ansible_collections.mailops.exchange.tests.support.data.reported_servers import KNOWN, NEWEST, se
 
-from ...support.data.update_guide import CU2, JUNE, RTM, SINCE, WEDNESDAY, WINDOWS, document, guide_of, half_year
+from ...support.data.update_guide import CU1, CU2, JUNE, RTM, SINCE, WEDNESDAY, WINDOWS, document, guide_of, half_year
 
 GUIDE = guide_of(half_year(Jun=[*JUNE, (WINDOWS, "9900206", "10.0.20348.6550")]))
 WITH_CU2 = guide_of(half_year(Jun=[JUNE[1], (CU2, "5999907", "15.02.3311.009")]))
 UNCLEAR_RTM = guide_of(half_year(Jun=[(RTM, "5999905", "soon"), JUNE[1]]))
+UNCLEAR_CU1 = guide_of(half_year(Jun=[JUNE[0], (CU1, "5999906", "soon")]))
 UNCLEAR_WINDOWS = guide_of(
     half_year()
     | {"2027-Jun": document("2027-Jun", [*JUNE, (WINDOWS, "9900105", "10.0.20348.6500"), (WINDOWS, "9900106", "")])}
@@ -86,8 +89,9 @@ def test_the_package_of_an_unclear_row_tells_its_build():
 
 
 def test_a_published_kb_number_fills_the_catalogues_gap():
-    guide = guide_of(half_year(Dec=[(RTM, "5999812", "15.02.2562.058")]))
-    assert reasons(guide, build="15.2.2562.57")[0]["text"] == "It needs exchange-2026-12-su: KB5999812."
+    guide = replace(GUIDE, exchange=(published_update("15.2.2562.58", "KB5999812", "2026-12"),))
+    key = "exchangese-rtm-2026-12-su"
+    assert with_published(KNOWN | {key: {**KNOWN[key], "kb": None}}, guide)[key]["kb"] == "KB5999812"
 
 
 @pytest.mark.parametrize(
@@ -99,7 +103,13 @@ def test_a_published_kb_number_fills_the_catalogues_gap():
         ("1544.36", "1748.39", None, None),
         ("1748.55", "2562.53", None, True),
         ("986.5", "1748.10", None, None),
+        ("1748.55", "2956.4", None, None),
+        ("2562.56", "2956.4", None, None),
+        ("2562.57", "2956.4", None, True),
+        ("2562.58", "2956.4", None, True),
+        ("2562.57", "2956.6", None, None),
         ("2562.58", "2956.6", None, None),
+        ("2562.64", "2956.8", UNCLEAR_CU1, True),
         ("2562.58", "3311.5", None, None),
         ("2562.64", "2956.6", None, True),
         ("2562.64", "2956.8", None, False),
@@ -112,6 +122,14 @@ def test_a_published_kb_number_fills_the_catalogues_gap():
 def test_the_fixes_that_a_cumulative_update_takes_away(before, after, guide, is_certain):
     loss = find_lost_fixes(f"15.2.{before}", f"15.2.{after}", baseline(guide))
     assert (loss and "may lack" not in loss.what) == is_certain
+
+
+@pytest.mark.parametrize(
+    ("kb", "build", "has_them"),
+    [("kb5128895", "15.2.2956.4", True), ("kb5133453", "15.2.2956.4", False), ("kb5133453", "15.2.2956.6", True)],
+)
+def test_cu1_has_the_fixes_up_to_october(kb, build, has_them):
+    assert has_fixes_of(KNOWN[f"exchangese-rtm-{kb}"], build, KNOWN) == has_them
 
 
 @pytest.mark.parametrize(

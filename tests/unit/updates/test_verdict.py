@@ -132,7 +132,7 @@ def test_cases(facts, names, today, codes):
         ),
         (se(build="15.2.2562.53"), [OCTOBER], f"It needs {OCTOBER}: KB5128895."),
         (se(CU), [WINDOWS], ": KB9900101."),
-        (se(build="15.2.2562.17"), [], "It lacks exchange-2026-12-su."),
+        (se(build="15.2.2562.17"), [], "It lacks exchange-2026-12-su: KB5133455."),
         (se(searched=False), [WINDOWS], "its check has not answered in this run."),
     ],
 )

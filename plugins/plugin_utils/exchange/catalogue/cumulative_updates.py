@@ -39,6 +39,8 @@ def builtin_entries() -> dict[str, dict[str, Any]]:
             "directory": dict(row["directory"]) if "directory" in row else None,
             "notes": [{"about": f"released {row['date']}", "sureness": "V", "source": _SOURCE}],
         }
+        if "fixes_until" in row:
+            entries[cumulative_update_key(row)]["fixes_until"] = row["fixes_until"]
     return entries
 
 

@@ -28,10 +28,9 @@ def builtin_entries() -> dict[str, dict[str, Any]]:
         for build, article in release["packages"].items():
             entry = {"release": name, "kb": article, "result": {"build": build}}
             notes = [{"about": f"released {release['date']}", "sureness": "V", "source": _SOURCE}]
-            if doubt := release.get("unsure", {}).get(build):
-                notes.append({"about": doubt, "sureness": "U", "source": _SOURCE})
-            optional_fields = {key: release[key] for key in ("instead", "why", "afterwards") if key in release}
-            entries[_package_key(name, build, article)] = {**entry, "notes": notes, **optional_fields}
+            optional_fields = {field: release[field] for field in ("instead", "why", "afterwards") if field in release}
+            key = _package_key(name, build, None if release.get("keys_by_release") else article)
+            entries[key] = {**entry, "notes": notes, **optional_fields}
     return entries
 
 

@@ -5,7 +5,9 @@
 
 # Cumulative updates of Exchange 2013 and later by the third part of their build, which no two of them share and which a
 # security update leaves as it is. V: Microsoft's table of build numbers (microsoft/Get-ExchangeBuildNumber, 2026-08-19);
-# SE CU1: Microsoft's CVE records of 2026-12-08, which tell neither its article nor whether this is its first build (U).
+# SE CU1: Microsoft's post on its release, and CSS-Exchange (Get-ExchangeBuildVersionInformation.ps1, 2026-12).
+# List only a build that a source gives for the update itself: a guessed one can drop its security update from a plan.
+# fixes_until: the month of the last security update that it contains, if later ones were out at its release.
 # An update that is newer than this table is identified by its medium, see `new` in cumulative_setup.yml.
 # directory: what its preparation of Active Directory leaves there (schema: rangeUpper of ms-Exch-Schema-Version-Pt;
 # organization and domain: objectVersion of the organisation and of Microsoft Exchange System Objects). V: Microsoft's
@@ -26,4 +28,5 @@
        directory: {schema: 17003, organization: 16763, domain: 13243}}
 2562: {name: RTM, product: se, build: 15.2.2562.17, kb: KB5047155, date: 2025-07-01,
        directory: {schema: 17003, organization: 16763, domain: 13243}}
-2956: {name: CU1, product: se, build: 15.2.2956.6, kb: null, date: by 2026-12-08}
+2956: {name: CU1, product: se, build: 15.2.2956.4, kb: KB5086984, date: 2026-12-10, fixes_until: 2026-10,
+       directory: {schema: 17003, organization: 16764, domain: 13243}}
