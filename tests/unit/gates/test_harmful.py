@@ -45,7 +45,7 @@ def test_windows_of_october_2026(build: str | None, articles: list[str], value: 
         ((what, remedy),) = found
         assert "databases cannot be switched over" in what
         assert remedy.startswith("Install KB51310")
-        assert "EpmapSavedContextCap" in remedy
+        assert "EpmapSavedContextCap" not in remedy
 
 
 def test_a_harmful_update_in_the_run_is_reported() -> None:

@@ -9,7 +9,8 @@
 #              repaired_by: the article that brings that build
 #              Builds of Windows have two numbers (20348.5870), those of Exchange four. Quote them: otherwise YAML reads
 #              20348.5870 as a number, and drops the last 0.
-#   meanwhile  workaround until then. registry: where the run can see whether it has been applied
+#   meanwhile  workaround until then. registry: where the run can see whether it has been applied. Advise none that
+#              weakens a protection: nothing recalls a release when that advice has aged
 # V: Microsoft's posts on these updates; from of KB5126655: its Security Update Guide.
 rpc-endpoint-mapper-2026-10:
   harm: >-
@@ -21,9 +22,8 @@ rpc-endpoint-mapper-2026-10:
     KB5126651: {until: "17763.9487", repaired_by: KB5131085}
     KB5126868: {until: "14393.9688", repaired_by: KB5131291}
   meanwhile:
-    do: >-
-      set EpmapSavedContextCap (REG_DWORD) below HKLM\SOFTWARE\Microsoft\Rpc to 65536 and restart the server; Microsoft
-      advises against removing the update
+    # The registry value weakens the protection against CVE-2026-96300, so the run only recognizes it.
+    do: follow Microsoft's current post on this problem, which advises against removing the update
     registry: {key: 'HKLM\SOFTWARE\Microsoft\Rpc', value: EpmapSavedContextCap, data: 65536}
 published-calendars-2026-08:
   harm: returns HTTP 500 when someone opens a published calendar (.ics)
