@@ -19,6 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx impor
     slicing_problem,
     window_of_workflow,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.results import plain
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.kerberos import load_kerberos_configuration
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.own_play.tag_selection import select_by_tags
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.own_play.written_plays import has_only_our_parts
@@ -29,7 +30,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.settings.
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.plugin_names import RECORD_CALLBACK
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.play_settings import HOSTS, HOSTS_REMEDY
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import settings
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, settings
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import (
     explain_empty_group,
     explain_missing_inventory,
@@ -39,6 +40,7 @@ NO_RECORD = (
     "This run writes no change record: callbacks_enabled in ansible.cfg "
     f"(ANSIBLE_CALLBACKS_ENABLED) does not include {RECORD_CALLBACK}."
 )
+TICKET = f"{PREFIX}ticket"
 LISTINGS = ("listhosts", "listtasks", "listtags", "syntax")
 RUN_AS_WHOLE = "These playbooks must run as a whole: rerun this one without"
 
@@ -72,6 +74,9 @@ def start_check(hosts: str, groups: Mapping[str, Sequence[str]] | None = None, s
     for name in blank_extra_vars(extra):
         # This changes Ansible's own variables: from the next play on, the values of the inventory apply.
         del extra[name]
+    if isinstance(extra.get(TICKET), str):
+        # A pipeline may pass on a title that anybody has written. Ansible evaluates no plain text.
+        extra[TICKET] = plain(extra[TICKET])
     extra.update(window_of_workflow(extra))
     extra.update(survey_answers.window_of_survey(extra))
 

@@ -316,6 +316,18 @@ def resolve(start: str | None, stop: str | None, now: float, replaced_start: str
     )
 
 
+def is_overridden(configured: tuple[str, str], given: tuple[str | None, str | None], now: float) -> bool:
+    """Return whether a run's start and end differ from the inventory's. An earlier end stays within that window."""
+    try:
+        usual = resolve(*configured, now)
+        actual = resolve(*given, now, replaced_start=configured[0])
+    except InvalidDate:
+        # The run's own window was checked, so it replaces one that is invalid.
+        return True
+    has_other_start = usual.start is not None and actual.opens != usual.opens
+    return has_other_start or actual.closes > usual.closes
+
+
 def _refuse_same_day(start: _WrittenTime | None, end: _WrittenTime | None, seconds: float) -> None:
     """Raise InvalidDate for Saturday 22:00 to Saturday 04:00, which means one night and would be open all week."""
     day = _written_day(start)

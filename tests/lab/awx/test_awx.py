@@ -106,7 +106,7 @@ def test_awx_gets_what_the_guide_says_and_a_second_run_changes_nothing(tmp_path:
     assert "Exchange accounts" in awx.names("credentials", update, "credentials")
     assert "Exchange change record" in awx.names("credentials", update, "credentials")
     asked = {each["variable"] for each in awx.surveys[update["related"]["survey_spec"]]["spec"]}
-    assert asked >= {"mailops_exchange_stop_after", "approved_plan", WINDOW}
+    assert asked >= {"mailops_exchange_stop_after", "mailops_exchange_ticket", "approved_plan", WINDOW}
 
     # No server is updated before an administrator has approved its plan.
     order, node = (

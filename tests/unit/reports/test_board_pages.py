@@ -193,3 +193,30 @@ def test_a_narrow_plan_says_what_the_times_of_its_outages_mean() -> None:
     """A narrow page hides the heads of the columns, and shows data-head in each cell."""
     impact = board_files()["plan.html"].partition("<h2>User impact</h2>")[2].partition("</section>")[0]
     assert 'data-head="When (h:mm after the start)"' in impact
+
+
+def test_the_ticket_stays_text_on_every_page() -> None:
+    ticket = "CHG7 <script>{{ 6 * 7 }}</script> | *x*"
+    plan = make_plan(two_nodes().estate(), [SP2], {})
+    made = render_plan_files(plan, make_schedule(plan, {}), [], origin={"ticket": ticket})
+    record = rolled(two_nodes())
+    record.started_by(ticket=ticket)
+
+    for page in (made["plan.html"], render(ended(record))):
+        assert "<dd>CHG7 &lt;script&gt;{{ 6 * 7 }}&lt;/script&gt; | *x*</dd>" in page
+    assert r"| Change ticket | CHG7 \<script\>\{\{ 6 \* 7 \}\}\</script\> \| \*x\* |" in made["plan.md"]
+    assert json.loads(made["plan.json"])["ticket"] == ticket
+    assert plan["digest"] in digest.verified_digests(json.loads(made["plan.json"]))
+    assert f"  Change ticket: {ticket}" in summary(ended(record), "record.html")
+
+
+def test_the_plan_shows_the_build_of_each_server_before_and_after() -> None:
+    world = two_nodes()
+    world.server("mbx1", 2)
+    plan = make_plan(world.estate(), [SP2], {})
+    made = render_plan_files(plan, make_schedule(plan, {}), [])
+
+    assert "| n1 | Service Pack 1 (7226) | Service Pack 2 (7638) |  |" in made["plan.md"]
+    assert "| mbx1 | Service Pack 2 (7638) | unchanged |  |" in made["plan.md"]
+    assert made["plan.html"].count("<strong>Service Pack 2 (7638)</strong>") == 2
+    assert "Change ticket" not in made["plan.html"]

@@ -133,6 +133,20 @@ def test_the_record_of_a_relaunch_includes_the_first_job(plan: dict[str, Any]) -
     assert "unknown, last seen" in page
 
 
+def test_the_record_keeps_the_ticket_approval_and_window_of_each_run(plan: dict[str, Any]) -> None:
+    first = stopped_after_first_server(plan) | {"ticket": "CHG7"}
+    second = rerun(plan, first)
+    second.window_overridden({"start": "Saturday 22:00", "end": "+6h"})
+    made = second.to_dict()
+    page = re.sub(r"<[^>]+>", "", render(made))
+
+    assert made["ticket"] == "CHG7"
+    assert made["this_run"]["ticket"] == ""
+    assert f"Approved plan{APPROVED} (run 1)" in page
+    assert page.count("Started without an approved plan") == 1
+    assert "Run 2 overrode the inventory's maintenance window: Saturday 22:00 to +6h" in page
+
+
 @pytest.mark.parametrize("digest", ["b" * 64, None])
 def test_the_table_of_runs_has_the_digest_of_each_run_with_a_plan(plan: dict[str, Any], digest: str | None) -> None:
     made = rerun(plan, stopped_after_first_server(plan)).to_dict()

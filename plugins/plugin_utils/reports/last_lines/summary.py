@@ -97,6 +97,8 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
     lines += _follow_up_lines(record)
     if not lacks_mail:
         lines += status_lines
+    if ticket := record.get("ticket"):
+        lines.append(f"  Change ticket: {ticket}")
     return [*lines, *(f"  {text}" for text in outlook), f"  Record: {path}", ""]
 
 

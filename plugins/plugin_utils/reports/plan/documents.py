@@ -27,6 +27,7 @@ from ..databases import dags_of, describe_membership
 from ..environment import create_environment
 from ..expected_outages import expected_outages, manual_steps
 from ..gate_summary import describe_checks, merge_hosts, summarise_gates
+from ..levels import planned_levels
 from ..recorded_steps import short_turns
 from ..rollback import headline_updates, planned_hosts_by_update
 from ..service_gaps import tools_only_hosts
@@ -34,7 +35,7 @@ from ..timeline import draw_timeline
 from ..times import format_date, to_timestamp
 from .group_completion import groups_finished_after
 from .manual_tasks import completion_times, list_manual_tasks
-from .runbook import describe_finishing, nothing_to_install
+from .runbook import describe_finishing, describe_size, nothing_to_install
 from .schedule import turn_steps
 from .window_fit import Clock, describe_fit, describe_window
 
@@ -73,7 +74,7 @@ def _escape_markdown(text: Any) -> str:
     return _MARKDOWN.sub(r"\\\1", " ".join(str(text).split()))
 
 
-ORIGIN_KEYS = ("made", "user", "control_node", "job", "collection_version")
+ORIGIN_KEYS = ("made", "user", "control_node", "job", "collection_version", "ticket")
 
 
 def render_plan_files(
@@ -107,6 +108,7 @@ def render_plan_files(
         "simulated": head.get("simulated", False),
         "verdict": describe_checks(checks),
         "attention": _checks_needing_attention(checks),
+        "size": describe_size(plan),
         "schedule": schedule,
         "clock": clock,
         "window": describe_window(schedule.get("window")),
@@ -118,6 +120,7 @@ def render_plan_files(
             for content in used_content(plan)
         ],
         "due": [*_backup_tasks(plan), *merge_equal_tasks(plan["due"])],
+        "levels": planned_levels(plan),
         "parts": _list_parts(plan, schedule),
         "outages": expected_outages(plan, schedule),
         "picture": timeline,

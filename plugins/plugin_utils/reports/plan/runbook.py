@@ -136,6 +136,14 @@ def nothing_to_install(plan: Plan) -> str:
     return f"Nothing to do: {reason}."
 
 
+def describe_size(plan: Plan) -> str:
+    """Return how many steps, servers and waves a plan has. A rerun may have only the end of a DAG or cluster left."""
+    steps = format_count(len(plan["steps"]), "step")
+    if not plan["turns"]:
+        return f"{steps} to finish the update"
+    return f"{steps} on {format_count(len(plan['turns']), 'server')} in {format_count(len(plan['waves']), 'wave')}"
+
+
 def may_lack_updates(hosts: Sequence[str]) -> str:
     """Return that servers without steps are not known to be patched, as a part of a sentence."""
     return f"{summarise_names(hosts)} may lack updates"
@@ -183,9 +191,7 @@ class _PlanText:
     def size_lines(self) -> list[str]:
         """Return how much there is to do, and whether it fits into the maintenance window."""
         plan = self.plan
-        size = f"{len(plan['steps'])} steps on {format_count(len(plan['turns']), 'server')}"
-        estimate = format_estimate(self.schedule["seconds"])
-        lines = [f"{size} in {format_count(len(plan['waves']), 'wave')}, about {estimate} in total."]
+        lines = [f"{describe_size(plan)}, about {format_estimate(self.schedule['seconds'])} in total."]
         lines += [*window_lines(self.schedule), ""]
         if plan["resumes"]:
             lines += ["This plan resumes an interrupted run.", ""]

@@ -148,7 +148,8 @@ class Record:
         self._clock = RecordClock(started)
         self._run_id = run_id
         self._ansible_version = ansible_version
-        self._origin: Origin = {"collection_version": "", "user": "", "control_node": "", "job": "", **(origin or {})}
+        self._origin: Origin = {"collection_version": "", "user": "", "control_node": "", "job": "", "ticket": ""}
+        self._origin |= origin or {}
         self._launch: Launch = {"workflow": "", "schedule": "", "approved_digest": "", "window": None}
         self._earlier = EarlierKnowledge(earlier)
         self.history = History(earlier)
@@ -267,7 +268,7 @@ class Record:
         self._virtual_server_outages.read_plan(self._plan, self._found_without_mail)
 
     def started_by(self, **origin: str) -> None:
-        """Record the origin of the run: user, control_node, job (of AWX)."""
+        """Record the origin of the run: user, control_node, job (of AWX), ticket."""
         self._origin |= scrub(origin)
 
     def simulation_seen(self) -> None:
@@ -286,6 +287,10 @@ class Record:
             if window.get("length"):
                 window_texts["length"] = window["length"]
         self._launch |= scrub({"approved_digest": approved_digest, "window": window_texts})
+
+    def window_overridden(self, window: Mapping[str, str]) -> None:
+        """Record the inventory's maintenance window, which does not count for this run."""
+        self._launch["overridden_window"] = scrub(window)
 
     def start_seen(
         self, host: str, started: float, *, uptime: float | None = None, caused_by_run: bool = False

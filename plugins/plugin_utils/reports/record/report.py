@@ -13,12 +13,14 @@ from ...formats.checks import CheckResult
 from ...rolling.steps import title
 from ...updates.verdict import MISSING, NOT_KNOWN, PATCHED, VERDICT_NAMES
 from ...updates.windows_notices import describe_left_out
+from ...wording.counts import inflect
 from ...wording.durations import format_duration
 from ...wording.follow_up_tasks import describe_task, merge_equal_tasks
-from ..data_format import ChangeRecord, RecordedHost, RecordedOutage, RecordedStep, RecordedTurn, ServerLevel
+from ..data_format import ChangeRecord, RecordedHost, RecordedOutage, RecordedStep, RecordedTurn
 from ..databases import dags_of, describe_membership, merge_databases
 from ..environment import create_environment
 from ..gate_summary import has_only_passed_checks
+from ..levels import describe_level
 from ..mail import mail_lines
 from ..plan.window_fit import describe_window
 from ..recorded_steps import describe_duration, step_sort_key
@@ -110,6 +112,7 @@ class _HostRow(TypedDict):
 class _RunRow(TypedDict):
     record: ChangeRecord
     end: str
+    window: str
     result: str
     problems: list[dict[str, str]]
     remarks: list[str]
@@ -134,7 +137,7 @@ def environment() -> Environment:
 def render(record: ChangeRecord) -> str:
     """Return the page for a record from ``record.Record.to_dict``."""
     versions = {
-        name: "unknown" if "after" in entry.get("not_known", ()) else _describe_level(entry["after"])
+        name: "unknown" if "after" in entry.get("not_known", ()) else describe_level(entry["after"])
         for name, entry in record["hosts"].items()
     }
     runs: list[ChangeRecord] = [*record["earlier_runs"], record]
@@ -152,6 +155,8 @@ def render(record: ChangeRecord) -> str:
             **_badge_and_sentence(record),
             verdicts=verdict_rows(record["verdicts"]),
             window=describe_window(record["window"]),
+            approvals=_numbers_by_text([run["approved_digest"] for run in runs]),
+            overridden_windows=_numbers_by_text([describe_window(run.get("overridden_window")) for run in runs]),
             zone=format_zone(*filter(None, (started, record["ended"]))),
             started=started,
             digest=next((run["digest"] for run in runs if run["digest"]), None),
@@ -179,6 +184,15 @@ def render(record: ChangeRecord) -> str:
             databases=database_rows(record),
         )
     )
+
+
+def _numbers_by_text(texts: list[str]) -> dict[str, str]:
+    """Return each text with the runs that have it, such as "runs 1, 2". ``texts``: one for each run, or empty."""
+    numbers: dict[str, list[str]] = {}
+    for number, text in enumerate(texts, 1):
+        if text:
+            numbers.setdefault(text, []).append(str(number))
+    return {text: f"{inflect('run', len(runs))} {', '.join(runs)}" for text, runs in numbers.items()}
 
 
 def _timelines(runs: list[ChangeRecord], *, separate: bool) -> list[Timeline]:
@@ -219,6 +233,7 @@ def _run_row(run: ChangeRecord, record: ChangeRecord, shown_gates: list[CheckRes
     row = _RunRow(
         record=run,
         end=_format_date(run["ended"]),
+        window=describe_window(run["window"]),
         result=run["outcome"],
         problems=[],
         remarks=_describe_overrides_and_confirmations(run["gates"], shown_gates),
@@ -449,8 +464,8 @@ def _host_row(name: str, entry: RecordedHost) -> _HostRow:
     return {
         "name": name,
         "product": before.get("product") or "",
-        "before": _describe_level(before),
-        "after": _describe_level(after),
+        "before": describe_level(before),
+        "after": describe_level(after),
         "predicted": "predicted" in entry,
         "differs": any(before.get(key) != after.get(key) for key in ("service_pack", "build")),
         "fixes": new_articles(entry),
@@ -466,18 +481,5 @@ def _version_before_upgrade(virtual_server: str, record: ChangeRecord) -> str:
             before = (step.get("before") or {}).get("version")
             after = (step.get("after") or {}).get("version")
             if f"{step['cluster']}/{step['object']}" == virtual_server and before and before != after:
-                return _describe_level(before)
+                return describe_level(before)
     return ""
-
-
-def _describe_level(level: ServerLevel) -> str:
-    if level.get("version_shown"):
-        return f"{level['version_shown']}{', management tools' if level.get('role') == 'tools' else ''}"
-    if "." in str(level.get("build")):
-        # Since Exchange 2013, the build is the whole version.
-        return f"build {level['build']}"
-    text = f"Service Pack {level['service_pack']}" if level.get("service_pack") else "no service pack"
-    if not level.get("build"):
-        return text
-    build = f"{level['version']}.{level['build']}" if level.get("version") else level["build"]
-    return f"{text} ({build})"

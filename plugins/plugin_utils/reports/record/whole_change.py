@@ -60,6 +60,7 @@ def join_runs(
         whole["installs"] = sorted({key for run in runs for key in run["installs"] or _hosts_by_installed_update(run)})
         installed = [each for each in _updates_of(runs) if each["id"] in whole["installs"] and not each["prerequisite"]]
         whole["title"] = title_of(installed) or last_run["title"]
+        whole["ticket"] = ", ".join(dict.fromkeys(filter(None, (run.get("ticket") for run in runs))))
         whole["restarts"] = [restart for run in runs for restart in run["restarts"]]
         whole["restarted"] = [restart for run in runs for restart in run["restarted"]]
         whole["mail"] = _join_mail_tests(runs)
