@@ -145,8 +145,6 @@ class Turn(TypedDict):
     """With ``forecast``: the cluster's other virtual servers. They have no steps."""
     peers_up: NotRequired[dict[str, str]]
     """With ``forecast``: node -> host, for the other nodes that were up when the plan was made."""
-    leads_to: NotRequired[dict[str, dict[str, str]]]
-    """Of a canary: the groups of its cluster after the turn."""
     goes_on: NotRequired[bool]
     """Only for a hotfix on a 5.5 cluster: whether the group stays offline until the next turn, right afterwards."""
     down: NotRequired[bool]

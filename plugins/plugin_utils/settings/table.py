@@ -28,7 +28,7 @@ class Reader(Enum):
     ROLE = auto()
     """Only the role, so its play decides."""
     ROLE_AND_WARNINGS = auto()
-    """Like ``ROLE``. The preflight checks get it, too, but only to warn, because the role's play may still give it."""
+    """Like ``ROLE``. The preflight checks get it, too. Most only warn, because the role's play may still give it."""
     ROLE_AND_OTHERS = auto()
     """The role, and other parts of the run. Any difference is a mistake."""
     OTHER = auto()
@@ -102,7 +102,7 @@ ROWS: dict[str, tuple[Scope, Reader]] = {
     "optimizer_timeout": (Scope.SERVER, Reader.ROLE),
     "overrides": (Scope.RUN, Reader.START),
     "passive_cluster_service": (Scope.RUN, Reader.START),
-    "product_key": (Scope.SERVER, Reader.ROLE_AND_OTHERS),
+    "product_key": (Scope.SERVER, Reader.ROLE_AND_WARNINGS),
     "queue_timeout": (Scope.SERVER, Reader.ROLE),
     "reach_timeout": (Scope.SERVER, Reader.ROLE),
     "records": (Scope.RUN, Reader.START),

@@ -32,7 +32,7 @@ def test_when_each_is_done_and_what_is_to_be_seen_to() -> None:
 def test_the_short_plan_names_no_rule_and_no_unused_hook() -> None:
     world = DagWorld()
     world.dag("DAG1", plain(2, {"DB01": "12"}))
-    plan = world.plan(copies_left=0)
+    plan = world.plan(copies_left=0, canary=False)
     short = " ".join(text for unused_host, text in runbook_sections(plan, steps=False))
     assert "after its partners are back" in short
     assert "one-away" not in short

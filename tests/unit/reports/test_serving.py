@@ -196,7 +196,7 @@ def headings(batches: list[list[str]], left_out: tuple[str, ...] = ()) -> list[s
     """Return what is announced before each batch of a user's play. The first wave has mbx1 and n2."""
     world = two_nodes()
     world.server("mbx1")
-    plan = make_plan(world.estate(), [SP2], {})
+    plan = make_plan(world.estate(), [SP2], {"canary": False})
     assert [sorted(wave) for wave in plan["waves"]] == [["mbx1", "n2"], ["n1"]]
     schedule = make_schedule(plan, {})
     done = set(plan_parts(plan, schedule)[0].steps)

@@ -213,7 +213,7 @@ def test_a_database_without_copies_waits_for_its_member() -> None:
 
 def test_groups_go_side_by_side_and_hand_their_messages_over_to_one_that_serves() -> None:
     world = two_groups()
-    plan = world.plan()
+    plan = world.plan(canary=False)
     assert plan["waves"] == [["ex2", "ex5"], ["ex3", "ex6"], ["ex1", "ex4"]]
     assert plan["turns"]["ex5"]["hand_to"] == ["ex4.contoso.example", "ex6.contoso.example"]
     carried_out(world, plan)
@@ -221,7 +221,7 @@ def test_groups_go_side_by_side_and_hand_their_messages_over_to_one_that_serves(
     world.dags["DAG1"]["witness"] = "EX5"
     for host in world.hosts.values():
         host["exchange"]["build"] = "15.2.1748.24"
-    waves = world.plan()["waves"]
+    waves = world.plan(canary=False)["waves"]
     assert [wave for wave in waves if "ex5" in wave and {"ex1", "ex2", "ex3"} & set(wave)] == []
     assert sorted(host for wave in waves for host in wave) == sorted(world.hosts)
 
@@ -324,10 +324,10 @@ def test_sites_that_are_reached_from_the_internet_go_first() -> None:
     world.dag("DAG1", plain(2, {"DB01": "12"}, witness="FS1"))
     for name in ("aa", "bb", "cc"):
         world.server(name)
-    assert world.plan()["waves"][0] == ["aa", "ex2"]
+    assert world.plan(canary=False)["waves"][0] == ["aa", "ex2"]
     for name in ("ex1", "ex2", "bb"):
         world.hosts[name]["internet_facing"] = True
-    plan = world.plan()
+    plan = world.plan(canary=False)
     assert plan["waves"] == [["bb", "ex2"], ["ex1"], ["aa"], ["cc"]]
     assert any(notice.startswith("bb, ex1, ex2: updated first") for notice in plan["notices"])
     carried_out(world, plan)

@@ -25,15 +25,19 @@ WINDOWS = [{**KNOWN["windows-updates"], "id": "windows-updates"}]
 SINGLE = {"ex1": single_servers.server("ex1", "mailbox")}
 SCANNER = {"running": {"ScanMail_Master": {"state": "running", "start_type": "auto", "display_name": "ScanMail"}}}
 UNUSED = {"members_at_once": 2, "copies_left": 1, "windows_accept": ["KB1"], "dead_members": ["ex9"]}
+TOGETHER = {"canary": False}
+"""The default up to release 2.0.0. With it, the approvals of that release still count."""
 PLANS: dict[str, Callable[[], dict[str, Any]]] = {
-    "cluster": lambda: make_plan(two_nodes().estate(), [SP2]),
-    "single": lambda: single_servers.plan(SINGLE),
-    "single, with options that do not matter": lambda: single_servers.plan(SINGLE, **UNUSED),
-    "single, with a mail scanner": lambda: single_servers.plan({"ex1": {**SINGLE["ex1"], "interfering": SCANNER}}),
-    "dag": lambda: two_groups().plan(),
-    "dag, several at once": lambda: two_groups().plan(members_at_once="most", sites_at_once=2),
-    "cumulative update": lambda: unprepared_forest.plan(unprepared_forest.OLD, unprepared_forest.OLD),
-    "windows": lambda: make_plan({"hosts": SINGLE}, WINDOWS, {"windows_reject": ["KB1"]}),
+    "cluster": lambda: make_plan(two_nodes().estate(), [SP2], TOGETHER),
+    "single": lambda: single_servers.plan(SINGLE, **TOGETHER),
+    "single, with options that do not matter": lambda: single_servers.plan(SINGLE, **UNUSED, **TOGETHER),
+    "single, with a mail scanner": lambda: single_servers.plan(
+        {"ex1": {**SINGLE["ex1"], "interfering": SCANNER}}, **TOGETHER
+    ),
+    "dag": lambda: two_groups().plan(**TOGETHER),
+    "dag, several at once": lambda: two_groups().plan(members_at_once="most", sites_at_once=2, **TOGETHER),
+    "cumulative update": lambda: unprepared_forest.plan(unprepared_forest.OLD, unprepared_forest.OLD, **TOGETHER),
+    "windows": lambda: make_plan({"hosts": SINGLE}, WINDOWS, {"windows_reject": ["KB1"], **TOGETHER}),
 }
 RELEASED = {
     "cluster": "073dca582bed66c1",
@@ -68,7 +72,7 @@ def test_a_new_option_changes_a_digest_only_if_it_is_used(monkeypatch: pytest.Mo
     more = make_dataclass("More", [("greeting", str, "none")], bases=(Options,), frozen=True)
     monkeypatch.setattr(options, "Options", more)
     assert digests() == RELEASED
-    usual, loud = (two_groups().plan(greeting=word) for word in ("none", "loud"))
+    usual, loud = (two_groups().plan(greeting=word, canary=False) for word in ("none", "loud"))
     assert loud["options"] == {**usual["options"], "greeting": "loud"}
     assert usual["digest"] != loud["digest"]
     assert usual["scope_digest"] != loud["scope_digest"]

@@ -21,9 +21,9 @@ SITES = {"EDGE1": "Rome", "EDGE2": "Rome", "EDGE3": "Bonn"}
 @pytest.mark.parametrize(
     ("options", "waves"),
     [
-        ({}, [["edge1", "edge3", "ex1"], ["edge2", "ex2"]]),
-        ({"lanes": 1}, [["edge1", "edge3", "ex1"], ["edge2", "ex2"]]),
-        ({"canary": True}, [["ex1"], ["edge1", "edge3", "ex2"], ["edge2"]]),
+        ({"canary": False}, [["edge1", "edge3", "ex1"], ["edge2", "ex2"]]),
+        ({"canary": False, "lanes": 1}, [["edge1", "edge3", "ex1"], ["edge2", "ex2"]]),
+        ({}, [["ex1"], ["edge1", "edge3", "ex2"], ["edge2"]]),
     ],
 )
 def test_edge_servers_run_beside_others_and_one_at_a_time_per_site(options: dict[str, Any], waves: list[Any]) -> None:
@@ -36,7 +36,7 @@ def test_edge_servers_run_beside_others_and_one_at_a_time_per_site(options: dict
 
 
 def test_an_unsubscribed_edge_server_may_cover_for_any_other() -> None:
-    made = plan(MIXED, {"EDGE1": "Rome", "EDGE3": "Bonn"})
+    made = plan(MIXED, {"EDGE1": "Rome", "EDGE3": "Bonn"}, canary=False)
     assert made["waves"] == [["edge1", "ex1"], ["edge2", "ex2"], ["edge3"]]
     assert not [text for text in made["notices"] if "queues at the senders" in text]
 
@@ -59,13 +59,15 @@ def test_an_unsubscribed_edge_server_may_cover_for_any_other() -> None:
     ],
 )
 def test_the_organisation_always_has_one_that_takes_mail(sites: dict[str, str], waves: list[list[str]]) -> None:
-    made = plan({name.lower(): server(name.lower()) for name in sites}, sites)
+    made = plan({name.lower(): server(name.lower()) for name in sites}, sites, canary=False)
     assert made["waves"] == waves
 
 
 def test_an_edge_server_outside_the_run_counts_in_its_site() -> None:
     sites = {"EDGE1": "Rome", "EDGE2": "Bonn", "ELSE1": "Rome", "ELSE2": "Bonn"}
-    assert plan({name: server(name) for name in ("edge1", "edge2")}, sites)["waves"] == [["edge1", "edge2"]]
+    assert plan({name: server(name) for name in ("edge1", "edge2")}, sites, canary=False)["waves"] == [
+        ["edge1", "edge2"]
+    ]
 
 
 def test_the_plan_says_where_mail_goes_for_the_only_edge_server_of_a_site() -> None:

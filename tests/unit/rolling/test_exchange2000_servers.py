@@ -164,7 +164,7 @@ def test_mixed_products_in_one_run() -> None:
     world.server("mbx3")
     world.server("fe4", front_end=True)
     balanced(world, "owa1", "owa2", group="owa")
-    plan = make_plan(world.estate(), [SP2, SP3_2000], {})
+    plan = make_plan(world.estate(), [SP2, SP3_2000], {"canary": False})
     assert plan["waves"] == [["fe4"], ["owa1", "owa2"], ["web1"], ["web2"], ["mbx3", "n2"], ["n1"]]
     assert plan["sets"] == {"owa": {"hosts": ["owa1", "owa2"], "wave": 1}}
     assert plan["turns"]["mbx3"]["role"] == "exchange2003_server"

@@ -38,7 +38,9 @@ def clusters() -> World:
 
 @pytest.mark.parametrize(("world", "small", "large"), [(groups(), "SMALL", "LARGE"), (clusters(), "small", "wide")])
 def test_a_dag_is_finalized_with_its_last_member(world: DagWorld | World, small: str, large: str) -> None:
-    plan = world.plan() if isinstance(world, DagWorld) else make_plan(world.estate(), [SP2], {})
+    plan = (
+        world.plan(canary=False) if isinstance(world, DagWorld) else make_plan(world.estate(), [SP2], {"canary": False})
+    )
     first, last = plan["finish"][small], plan["finish"][large]
     assert first["wave"] == 1
     assert last["wave"] == 3

@@ -54,7 +54,7 @@ def test_each_set_is_a_wave_of_its_own() -> None:
     for name, group in (("web2", "web"), ("web1", "web"), ("mob1", "mobile"), ("mob2", "mobile")):
         balanced(world, name, group)
 
-    plan = make_plan(world.estate(), [SP2], {})
+    plan = make_plan(world.estate(), [SP2], {"canary": False})
     assert plan["waves"] == [["fe1", "fe2"], ["mob1", "mob2"], ["web1", "web2"], ["mbx1", "n2"], ["n1"]]
     assert plan["front_waves"] == 3
     assert plan["sets"] == {

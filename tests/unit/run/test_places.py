@@ -42,7 +42,7 @@ TWO_SITES = {"ca1": "Rome", "ca2": "Rome", "ca3": "Bonn", "mb1": "Rome", "mb2": 
 
 
 def test_one_after_the_other_when_the_mailbox_servers_are_done() -> None:
-    made = plan(TWO_SITES)
+    made = plan(TWO_SITES, canary=False)
     assert made["waves"] == [["mb1"], ["mb2"], ["ca1", "ca3"], ["ca2"]]
     assert made["front_waves"] == 0
     assert made["turns"]["mb1"]["hand_to"] == ["mb2"]
@@ -56,9 +56,13 @@ def test_messages_go_to_a_server_of_the_same_site_first() -> None:
 
 def test_the_only_servers_of_their_sites_are_never_down_together() -> None:
     sites = {"ca1": "Rome", "ca2": "Bonn", "ca3": "Oslo", "ca4": "Oslo", "mb1": "Rome"}
-    assert plan(sites)["waves"] == [["mb1"], ["ca1", "ca3"], ["ca2", "ca4"]]
+    assert plan(sites, canary=False)["waves"] == [["mb1"], ["ca1", "ca3"], ["ca2", "ca4"]]
     outer = {"ca2": server("ca2", "client_access", internet_facing=True)}
-    assert plan({"ca1": "Rome", "ca2": "Bonn", "mb1": "Rome"}, outer)["waves"] == [["ca2"], ["mb1"], ["ca1"]]
+    assert plan({"ca1": "Rome", "ca2": "Bonn", "mb1": "Rome"}, outer, canary=False)["waves"] == [
+        ["ca2"],
+        ["mb1"],
+        ["ca1"],
+    ]
 
 
 @pytest.mark.parametrize(("members", "waves"), [(1, [1, 1, 1]), (2, [2, 2])])
@@ -74,7 +78,7 @@ def test_a_group_of_which_one_member_serves_goes_as_a_single_server_does(members
         world.dag("DAG1", found)
         world.server("ex4")
     world.server("ex3")
-    made = world.plan()
+    made = world.plan(canary=False)
     assert [len(wave) for wave in made["waves"]] == waves
     assert all(turn["hand_to"] for turn in made["turns"].values())
 
@@ -111,14 +115,14 @@ def test_members_of_two_groups_behind_one_balancer() -> None:
         found = plain(2, {})
         found["members"] = {f"EX{first + number}": each for number, each in enumerate(found["members"].values())}
         world.dag(name, {**found, "manager": f"EX{first}"})
-    assert [len(wave) for wave in world.plan()["waves"]] == [2, 2]
+    assert [len(wave) for wave in world.plan(canary=False)["waves"]] == [2, 2]
     for host in world.hosts.values():
         host["rotation"] = OWA
-    assert [len(wave) for wave in world.plan()["waves"]] == [1, 1, 1, 1]
-    first = world.plan()["waves"][0][0]
+    assert [len(wave) for wave in world.plan(canary=False)["waves"]] == [1, 1, 1, 1]
+    first = world.plan(canary=False)["waves"][0][0]
     (other,) = {"ex1", "ex2"} - {first}
     world.hosts[other]["rotation"] = {**OWA, "state": "draining"}
-    assert world.plan()["turns"][other]["wave"] < world.plan()["turns"][first]["wave"]
+    assert world.plan(canary=False)["turns"][other]["wave"] < world.plan(canary=False)["turns"][first]["wave"]
 
 
 def across(*sites: str, groups: int = 2) -> DagWorld:
@@ -140,17 +144,17 @@ def emptied(made: dict[str, Any]) -> list[list[str]]:
 
 def test_of_the_mailbox_servers_of_a_site_one_always_serves() -> None:
     """No load-balanced set is named here. If the sites have other servers, the groups are updated in parallel."""
-    made = across("Rome", "Milan").plan()
+    made = across("Rome", "Milan").plan(canary=False)
     assert emptied(made) == []
     assert len(made["waves"]) == 3
-    assert emptied(across("Rome", "Milan", groups=9).plan()) == []
+    assert emptied(across("Rome", "Milan", groups=9).plan(canary=False)) == []
     others = {"EX8": {"role": "mailbox", "site": "Milan"}, "EX9": {"role": "mailbox", "site": "Rome"}}
     found = {**across("Rome", "Milan").estate(), "directory": {"servers": others}}
-    assert [len(wave) for wave in make_plan(found, UPDATES, {})["waves"]] == [2, 2]
+    assert [len(wave) for wave in make_plan(found, UPDATES, {"canary": False})["waves"]] == [2, 2]
 
 
 def test_members_at_once_leave_somebody_in_each_site() -> None:
-    made = across("Milan", "Rome", "Rome", "Milan", "Rome", "Rome", groups=1).plan(members_at_once=2)
+    made = across("Milan", "Rome", "Rome", "Milan", "Rome", "Rome", groups=1).plan(members_at_once=2, canary=False)
     assert emptied(made) == []
     assert len(made["waves"]) == 3
 
@@ -164,18 +168,23 @@ def test_a_site_with_one_server_is_named() -> None:
 def test_single_servers_of_several_sites_at_once() -> None:
     sites = {"a1": "A", "a2": "A", "a3": "A", "b1": "B", "c1": "C", "c2": "C"}
     one_by_one = [[name] for name in sites]
-    assert plan(sites)["waves"] == one_by_one
-    assert "sites_at_once" not in plan(sites)["options"]
-    made = plan(sites, sites_at_once="most")
+    assert plan(sites, canary=False)["waves"] == one_by_one
+    assert "sites_at_once" not in plan(sites, canary=False)["options"]
+    made = plan(sites, sites_at_once="most", canary=False)
     assert made["waves"] == [["a1", "b1", "c1"], ["a2", "c2"], ["a3"]]
     assert made["turns"]["a1"]["shells"] == ["a1", "b1", "c1"]
     assert made["turns"]["a1"]["hand_to"] == ["a2", "a3"]
     assert plan(sites, sites_at_once="most", canary=True)["waves"] == [["a1"], ["a2", "b1", "c1"], ["a3", "c2"]]
-    assert plan(sites, sites_at_once=2)["waves"] == [["a1", "b1"], ["a2", "c1"], ["a3", "c2"]]
+    assert plan(sites, sites_at_once=2, canary=False)["waves"] == [["a1", "b1"], ["a2", "c1"], ["a3", "c2"]]
     outer = {"b1": server("b1", internet_facing=True)}
-    assert plan(sites, outer, sites_at_once="most")["waves"] == [["b1"], ["a1", "c1"], ["a2", "c2"], ["a3"]]
+    assert plan(sites, outer, sites_at_once="most", canary=False)["waves"] == [
+        ["b1"],
+        ["a1", "c1"],
+        ["a2", "c2"],
+        ["a3"],
+    ]
     # Any other server may be in the site of one whose site is unknown.
-    made = plan({**sites, "c2": ""}, sites_at_once="most")
+    made = plan({**sites, "c2": ""}, sites_at_once="most", canary=False)
     assert made["waves"] == one_by_one
     assert any("c2: the site is unknown" in text for text in made["notices"])
 
@@ -198,13 +207,13 @@ def test_sites_at_once_leave_a_server_for_what_they_do_for_others(
     # The directory also lists servers that are switched off, so EX9 does not count.
     servers["EX9"] = {"role": "mailbox", "site": "C"}
     estate = {"hosts": hosts, "directory": {"servers": servers}, "routes": routes}
-    waves = make_plan(estate, SU, {"sites_at_once": "most"})["waves"]
+    waves = make_plan(estate, SU, {"sites_at_once": "most", "canary": False})["waves"]
     if outer:
         assert waves == [["c1"], ["d1"], ["a1", "b1"]]
     else:
         later = {"b1", second}
         assert waves == [sorted(hosts.keys() - later), sorted(later)]
-    assert len(make_plan(estate, SU, {})["waves"]) == 4
+    assert len(make_plan(estate, SU, {"canary": False})["waves"]) == 4
 
 
 def test_exchange_2013_and_later_is_never_a_front_end() -> None:

@@ -198,12 +198,11 @@ def test_service_packs_in_waves_with_other_servers() -> None:
     world = cluster55()
     world.server55("mbx1")
     world.cluster55("post", ["o1", "o2"], "o2", "o2")
-    assert plan_of(world)["waves"] == [["mbx1", "n1", "o2"], ["n2", "o1"]]
-    assert plan_of(world, lanes=1)["waves"] == [["mbx1"], ["n1"], ["n2"], ["o2"], ["o1"]]
+    assert plan_of(world, canary=False)["waves"] == [["mbx1", "n1", "o2"], ["n2", "o1"]]
+    assert plan_of(world, lanes=1, canary=False)["waves"] == [["mbx1"], ["n1"], ["n2"], ["o2"], ["o1"]]
     plan = plan_of(world, canary=True)
     assert plan["waves"] == [["mbx1"], ["n1"], ["n2", "o2"], ["o1"]]
     assert [host for host, turn in plan["turns"].items() if turn["canary"]] == ["mbx1", "n1"]
-    assert plan["turns"]["n1"]["leads_to"][GROUP] == {"owner": "N1", "state": "online"}
 
 
 # The hotfix
@@ -391,12 +390,10 @@ def test_no_update_runs_between_two_nodes_of_an_offline_group_in_the_same_lane()
     world = hotfix_world()
     world.server55("mbx1", 4)
     world.cluster55("post", ["o1", "o2"], "o2", "o2", service_pack=4)
-    assert plan_of(world)["waves"] == [["mbx1"], ["n1", "o2"], ["n2", "o1"]]
-    assert plan_of(world, lanes=1)["waves"] == [["mbx1"], ["n1"], ["n2"], ["o2"], ["o1"]]
+    assert plan_of(world, canary=False)["waves"] == [["mbx1"], ["n1", "o2"], ["n2", "o1"]]
+    assert plan_of(world, lanes=1, canary=False)["waves"] == [["mbx1"], ["n1"], ["n2"], ["o2"], ["o1"]]
     plan = plan_of(world, canary=True)
     assert plan["waves"] == [["mbx1"], ["n1"], ["n2"], ["o2"], ["o1"]]
-    assert plan["turns"]["n1"]["leads_to"][GROUP] == {"owner": "N1", "state": "partially_online"}
-    assert plan["turns"]["n2"]["leads_to"][GROUP] == {"owner": "N1", "state": "online"}
 
 
 def test_a_group_that_is_offline_comes_first() -> None:

@@ -232,7 +232,6 @@ def test_canary_and_lanes() -> None:
     plan = make_plan(world.estate(), [SP3_2000], {"canary": True, "lanes": 1})
     assert plan["waves"] == [["mbx1"], ["n2"], ["n1"], ["p2"], ["p1"]]
     assert [host for host, turn in plan["turns"].items() if turn["canary"]] == ["mbx1", "n2"]
-    assert plan["turns"]["n2"]["leads_to"]["EVS1"] == {"owner": "N2", "state": "online"}
 
 
 def test_a_menu_is_never_asked_for() -> None:

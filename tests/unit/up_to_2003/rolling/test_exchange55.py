@@ -50,7 +50,7 @@ def one_server(updates: list[dict[str, Any]] | None = None, service_pack: int = 
 
 
 def test_the_servers_of_the_lab() -> None:
-    plan = plan_of(from_lab("exchange55_single"))
+    plan = plan_of(from_lab("exchange55_single"), canary=False)
     assert plan["waves"] == [["mbx1", "mbx2"]]
     assert words(plan["prepare"]["mbx1"]) == words(plan["prepare"]["mbx2"]) == ["stage_package", "save_tuning"]
     turn = plan["turns"]["mbx1"]
@@ -106,7 +106,7 @@ def test_small_business_server_needs_no_directory() -> None:
 def test_a_mixed_organisation() -> None:
     """Front-ends are first, each host gets the updates for its product, and the directory shows no server with 5.5."""
     world = from_lab("mixed")
-    plan = plan_of(world)
+    plan = plan_of(world, canary=False)
     assert plan["front_waves"] == 1
     assert plan["waves"] == [["fe1", "fe2"], ["mbx1", "mbx2", "n2", "o1", "old1", "old2"], ["n1", "o2"]]
     installs = {host: objects(turn["steps"], "install_update") for host, turn in plan["turns"].items()}
@@ -118,7 +118,7 @@ def test_a_mixed_organisation() -> None:
     assert {plan["turns"][host]["role"] for host in ("o1", "o2")} == {"exchange55_cluster"}
     for step in plan["steps"]:
         world.do(step)
-    assert plan_of(world)["changes"] is False
+    assert plan_of(world, canary=False)["changes"] is False
     assert world.outages == {where: outage["times"] for where, outage in plan["outages"].items()}
 
 

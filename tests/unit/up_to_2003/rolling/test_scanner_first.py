@@ -30,12 +30,16 @@ def single() -> World:
     return world
 
 
+TOGETHER = {"canary": False}
+"""The default of the release that has made these digests."""
 PLANS = {
-    "2003 server": lambda: make_plan(scanned(single()).estate(), [SP2, HOTFIX]),
-    "2003 cluster": lambda: make_plan(scanned(two_nodes()).estate(), [SP2]),
-    "2000 cluster": lambda: make_plan(scanned(two_nodes("2000")).estate(), [SP3_2000]),
-    "5.5 server": lambda: planner_exchange55.plan_of(scanned(planner_exchange55.from_lab("exchange55_single"))),
-    "5.5 hotfix": lambda: planner_exchange55.plan_of(scanned(planner_exchange55.hotfix_world())),
+    "2003 server": lambda: make_plan(scanned(single()).estate(), [SP2, HOTFIX], TOGETHER),
+    "2003 cluster": lambda: make_plan(scanned(two_nodes()).estate(), [SP2], TOGETHER),
+    "2000 cluster": lambda: make_plan(scanned(two_nodes("2000")).estate(), [SP3_2000], TOGETHER),
+    "5.5 server": lambda: planner_exchange55.plan_of(
+        scanned(planner_exchange55.from_lab("exchange55_single")), **TOGETHER
+    ),
+    "5.5 hotfix": lambda: planner_exchange55.plan_of(scanned(planner_exchange55.hotfix_world()), **TOGETHER),
 }
 RELEASED = {
     "2003 server": "3def3231401aa071",

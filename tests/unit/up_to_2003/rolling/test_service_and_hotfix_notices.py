@@ -24,7 +24,7 @@ NUMBER = HOTFIX["result"]["hotfix"]
 def plan_with_services(names: list[str], keep: tuple[str, ...] = ()) -> Any:
     world = World("2003")
     world.server("s1")["interfering"]["running"] = services_to_stop({name: SERVICES[name] for name in names}, keep=keep)
-    return make_plan(world.estate(), [SP2, HOTFIX])
+    return make_plan(world.estate(), [SP2, HOTFIX], {"canary": False})
 
 
 def notices_with(plan: Any, words: str) -> list[str]:

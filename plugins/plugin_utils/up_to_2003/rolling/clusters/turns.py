@@ -156,12 +156,6 @@ def cluster_turns(draft: Draft, cluster_name: str) -> list[Turn]:
         turn["virtual_servers"] += _bring_servers_of_next_node(draft, cluster_name, turn["host"], stages)
 
         turn["after"] = closing_steps(draft, turn["host"])
-        if draft.options.canary:
-            # The state in which this turn leaves the groups.
-            turn["leads_to"] = {
-                group.name: {"owner": group.owner, "state": group.reported_state}
-                for group in draft.cluster(cluster_name).groups.values()
-            }
         turns.append(turn)
     return leftover_turns(draft, cluster_name, updated_before) + turns
 

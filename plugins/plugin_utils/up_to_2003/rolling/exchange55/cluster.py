@@ -348,12 +348,8 @@ def _verify_step(draft: Draft, cluster_name: str, host: str) -> Step:
 
 
 def _complete_turn(draft: Draft, turn: Turn) -> Turn:
-    """Add the data that completes a turn."""
+    """Add the closing steps to a turn."""
     turn["after"] = host_turns.closing_steps(draft, turn["host"])
-    if draft.options.canary:
-        # ``leads_to``: the state in which this turn leaves the groups.
-        groups = draft.cluster(str(turn["cluster"])).groups.values()
-        turn["leads_to"] = {group.name: {"owner": group.owner, "state": group.reported_state} for group in groups}
     return turn
 
 
