@@ -256,7 +256,8 @@ class _Walk:
             self.found.handlers |= names
             scope = scope if action == "import_tasks" else replace(scope, handler=scope.handler | names)
 
-        self.found.results |= {str(variable) for variable in _as_list(written.get("register"))}
+        # Ansible turns `register: NAME` into a mapping, too.
+        self.found.results |= set(map(str, task.register or ()))
         self.found.results |= set(map(str, task.args)) if action == "set_fact" else set()
         if action in ("include_tasks", "include_role"):
             scope = scope.when(*_loop_condition(written)).dynamic()
