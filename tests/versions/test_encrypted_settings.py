@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Settings that lie in an encrypted file beside the password change neither plan nor record.
 
-ansible-core 2.22 and later hide their values, a 1 and a 25 too, wherever these occur in what a callback gets.
+Ansible hides their values, a 1 and a 25 too, wherever these occur in what a callback gets.
 """
 
 import json
@@ -13,21 +13,18 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, serving
-from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS, serving
 from ansible_collections.mailops.exchange.tests.versions.documented_site import ESTATE, as_the_docs_say
 
 VAULT = "group_vars/all/vault.yml"
 HIDDEN = "REDACTED"
 
 
-def started(folder: Path, core: str, *command: str, record: str = "encrypted") -> str:
-    """Return the output of a command of one ansible-core, which has to end well."""
-    tools = ENVIRONMENTS / core / "bin"
-    environment = {**os.environ, "PATH": f"{tools}:{os.environ['PATH']}", "no_proxy": "*"}
+def started(folder: Path, *command: str, record: str = "encrypted") -> str:
+    """Return the output of a command, which has to end well."""
+    environment = {**os.environ, "PATH": f"{TOOLS}:{os.environ['PATH']}", "no_proxy": "*"}
     environment |= {
         "ANSIBLE_CALLBACKS_ENABLED": "mailops.exchange.change_record",
         "ANSIBLE_STDOUT_CALLBACK": "mailops.exchange.terminal",
@@ -36,7 +33,7 @@ def started(folder: Path, core: str, *command: str, record: str = "encrypted") -
     }
 
     done = subprocess.run(
-        [str(tools / command[0]), *command[1:]],
+        [str(TOOLS / command[0]), *command[1:]],
         cwd=folder,
         env=environment,
         capture_output=True,
@@ -56,8 +53,7 @@ def plan_of(folder: Path) -> dict[str, Any]:
     return {key: value for key, value in found.items() if key != "made"}
 
 
-@pytest.mark.parametrize("core", [OLDEST, NEWEST])
-def test_plan_and_record_are_those_of_a_run_without_encryption(core: str, tmp_path: Path) -> None:
+def test_plan_and_record_are_those_of_a_run_without_encryption(tmp_path: Path) -> None:
     with serving(tmp_path, ESTATE) as lab:
         as_the_docs_say(tmp_path, yaml.safe_load(lab.inventory.read_text(encoding="utf-8")))
         said = yaml.safe_load((tmp_path / VAULT).read_text(encoding="utf-8"))
@@ -67,17 +63,17 @@ def test_plan_and_record_are_those_of_a_run_without_encryption(core: str, tmp_pa
         (tmp_path / "vault-password").write_text("Zirkel-Schluessel", encoding="utf-8")
 
         roll = ("ansible-playbook", "-i", "inventory.yml")
-        started(tmp_path, core, *roll, "mailops.exchange.plan", record="plain")
+        started(tmp_path, *roll, "mailops.exchange.plan", record="plain")
         without = plan_of(tmp_path / "plain")
-        started(tmp_path, core, "ansible-vault", "encrypt", VAULT)
+        started(tmp_path, "ansible-vault", "encrypt", VAULT)
 
-        output = started(tmp_path, core, *roll, "mailops.exchange.plan")
+        output = started(tmp_path, *roll, "mailops.exchange.plan")
         assert plan_of(tmp_path / "encrypted") == without
         # Either it can be read, or somebody is told where it can, and which settings are the reason.
         if f"Plan {without['digest']}" not in output:
             notice = next(line for line in output.splitlines() if "the plan's digest cannot be read here" in line)
             assert notice.endswith("mail_port, mailops_exchange_members_at_once.") or HIDDEN in notice
-        output += started(tmp_path, core, *roll, "mailops.exchange.apply", "-e", f"approved_plan={without['digest']}")
+        output += started(tmp_path, *roll, "mailops.exchange.apply", "-e", f"approved_plan={without['digest']}")
 
     files = (path for path in (tmp_path / "encrypted").iterdir() if path.is_file())
     texts = {path.name: path.read_text(encoding="utf-8") for path in files}

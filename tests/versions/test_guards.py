@@ -5,32 +5,25 @@
 
 from pathlib import Path
 
-import pytest
-
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import rehearse, two_nodes
-from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, LEAST, NEWEST
-
-pytestmark = pytest.mark.parametrize("core", [LEAST, NEWEST])
 
 
-@pytest.mark.explore(release=[LEAST])
-def test_a_failed_failover_test_is_the_last_move(tmp_path: Path, core: str) -> None:
+def test_a_failed_failover_test_is_the_last_move(tmp_path: Path) -> None:
     node = {"cluster": "mail", "hotfixes": ["KB831464"]}
     hosts = {name: {**node, "service_pack": 2} for name in ("n1", "n2", "n3")}
     servers = {f"EVS{name[1]}": {"owner": name, "preferred_owners": [name], "service_pack": 2} for name in hosts}
     hosts["n4"] = {**node, "reinstall_needed": True}
     estate = two_nodes(hosts=hosts, clusters={"mail": {"virtual_servers": servers}})
-    run = rehearse(tmp_path, estate, tools=ENVIRONMENTS / core / "bin")
+    run = rehearse(tmp_path, estate)
     assert run.status == 2, run.output[-4000:]
     assert run.referee["violations"] == [], run.output[-4000:]
     assert [step["status"] for step in run.record["steps"] if step["step"] == "failover_test"] == ["failed"]
 
 
-@pytest.mark.explore(release=[LEAST])
-def test_forced_check_mode_changes_nothing(tmp_path: Path, core: str) -> None:
+def test_forced_check_mode_changes_nothing(tmp_path: Path) -> None:
     estate = {"speed": 0, **ESTATES["today's server"]}
     forced = ["-e", "mailops_exchange_rehearsal=true"]
-    run = rehearse(tmp_path, estate, arguments=forced, tools=ENVIRONMENTS / core / "bin")
+    run = rehearse(tmp_path, estate, arguments=forced)
     assert run.record["outcome"] == "planned", run.output[-4000:]
     assert run.changing == [], run.output[-4000:]

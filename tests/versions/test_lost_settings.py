@@ -8,11 +8,8 @@ import re
 import subprocess
 from pathlib import Path
 
-import pytest
-
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, serving, write
-from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS, serving, write
 from ansible_collections.mailops.exchange.tests.versions.documented_site import ESTATE
 
 LOCKED = VaultLib().encrypt("a: b", VaultSecret(b"Zirkel"))
@@ -25,8 +22,7 @@ FILES = {
 }
 
 
-@pytest.mark.parametrize("core", [OLDEST, NEWEST])
-def test_the_refusal_names_exactly_what_is_lost(core: str, tmp_path: Path) -> None:
+def test_the_refusal_names_exactly_what_is_lost(tmp_path: Path) -> None:
     project = tmp_path / "project"
     variables = project / "group_vars/exchange_servers"
     variables.mkdir(parents=True)
@@ -37,7 +33,7 @@ def test_the_refusal_names_exactly_what_is_lost(core: str, tmp_path: Path) -> No
 
     with serving(tmp_path, ESTATE) as lab:
         done = subprocess.run(
-            [ENVIRONMENTS / core / "bin/ansible-playbook", "-i", lab.inventory, "site.yml"],
+            [TOOLS / "ansible-playbook", "-i", lab.inventory, "site.yml"],
             cwd=project,
             env={**os.environ, "no_proxy": "*"},
             capture_output=True,

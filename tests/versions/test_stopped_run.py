@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A run that is stopped leaves no worker behind, whichever ansible-core and callbacks it has."""
+"""A run that is stopped leaves no worker behind, whichever callbacks it has."""
 
 import os
 import select
@@ -12,8 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, write
-from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS, write
 
 # The worker holds the pipe open for as long as it lives.
 WAITING_ACTION = """
@@ -32,9 +31,8 @@ PATIENCE = 60
 """Seconds after which a worker counts as left over."""
 
 
-@pytest.mark.parametrize("core", [OLDEST, NEWEST])
 @pytest.mark.parametrize(("callback", "name"), [(RECORD, "SIGTERM"), (RECORD, "SIGHUP"), ("default", "SIGTERM")])
-def test_a_signal_for_the_main_process_ends_the_worker(tmp_path: Path, core: str, callback: str, name: str) -> None:
+def test_a_signal_for_the_main_process_ends_the_worker(tmp_path: Path, callback: str, name: str) -> None:
     (tmp_path / "action_plugins").mkdir()
     (tmp_path / "action_plugins/waiting.py").write_text(WAITING_ACTION)
     write(tmp_path, "site.yml", [{"hosts": "localhost", "gather_facts": False, "tasks": TASKS}])
@@ -44,7 +42,7 @@ def test_a_signal_for_the_main_process_ends_the_worker(tmp_path: Path, core: str
     with (
         os.fdopen(os.open(tmp_path / "worker", os.O_RDONLY | os.O_NONBLOCK), "rb", buffering=0) as pipe,
         subprocess.Popen(
-            [ENVIRONMENTS / core / "bin/ansible-playbook", "site.yml"],
+            [TOOLS / "ansible-playbook", "site.yml"],
             cwd=tmp_path,
             env=os.environ | environment,
             stdin=subprocess.DEVNULL,

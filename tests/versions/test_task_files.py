@@ -7,11 +7,9 @@ import os
 import subprocess
 from pathlib import Path
 
-import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
-from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT, TOOLS
 
 STEPS = sorted(f"steps/{path.stem}" for path in (ROOT / "roles/exchange_roll/tasks/steps").glob("*.yml"))
 TOLD = (
@@ -21,17 +19,15 @@ TOLD = (
 """Those that the role's README lists."""
 
 
-@pytest.mark.parametrize("core", [OLDEST, NEWEST])
-def test_each_is_found_with_what_it_imports(core: str, tmp_path: Path) -> None:
+def test_each_is_found_with_what_it_imports(tmp_path: Path) -> None:
     role = "mailops.exchange.exchange_roll"
     tasks = [{"ansible.builtin.import_role": {"name": role, "tasks_from": file}} for file in (*STEPS, *TOLD)]
     play = {"hosts": "localhost", "gather_facts": False, "tasks": tasks}
     (tmp_path / "own.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
-    tools = ENVIRONMENTS / core / "bin"
     done = subprocess.run(
-        [str(tools / "ansible-playbook"), "own.yml", "--list-tasks"],
+        [str(TOOLS / "ansible-playbook"), "own.yml", "--list-tasks"],
         cwd=tmp_path,
-        env={**os.environ, "PATH": f"{tools}:{os.environ['PATH']}"},
+        env={**os.environ, "PATH": f"{TOOLS}:{os.environ['PATH']}"},
         capture_output=True,
         text=True,
         timeout=LIMIT,

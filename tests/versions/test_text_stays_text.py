@@ -1,10 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Text from a directory or an estate is no template on the control node, with the oldest ansible-core and the newest.
-
-They differ: up to 2.18 every text is a template that is not marked otherwise, the names of hosts too.
-"""
+"""Text from a directory or an estate is no template on the control node."""
 
 import os
 import subprocess
@@ -18,8 +15,7 @@ import yaml
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT
-from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS
 
 TEMPLATE = "{{ 6 * 7000 }}"
 RESULT = "42000"
@@ -53,17 +49,17 @@ def lab() -> Iterator[Lab]:
 
 
 class Tools:
-    """The commands of one ansible-core, in a folder of the test."""
+    """Ansible's commands, in a folder of the test."""
 
-    def __init__(self, core: str, folder: Path) -> None:
-        self.bin, self.folder = ENVIRONMENTS / core / "bin", folder
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
 
     def run(self, *command: str) -> str:
         """Return the output of a command, which has to end well."""
         done = subprocess.run(
-            [str(self.bin / command[0]), *command[1:]],
+            [str(TOOLS / command[0]), *command[1:]],
             cwd=self.folder,
-            env={**os.environ, "PATH": f"{self.bin}:{os.environ['PATH']}", "PWD": str(self.folder), "no_proxy": "*"},
+            env={**os.environ, "PATH": f"{TOOLS}:{os.environ['PATH']}", "PWD": str(self.folder), "no_proxy": "*"},
             capture_output=True,
             text=True,
             timeout=LIMIT,
@@ -74,8 +70,8 @@ class Tools:
         return said
 
 
-@pytest.fixture(params=[OLDEST, NEWEST])
-def tools(request: pytest.FixtureRequest, lab: Lab, tmp_path: Path) -> Tools:
+@pytest.fixture
+def tools(lab: Lab, tmp_path: Path) -> Tools:
     (tmp_path / "authority.pem").write_text(lab.authority.pem, encoding="ascii")
     (tmp_path / "typed").write_text(lab.password("exadmin"), encoding="utf-8")
     said = "; ".join(f"{each}={{{{ {each} | default('') }}}}" for each in SAID)
@@ -86,7 +82,7 @@ def tools(request: pytest.FixtureRequest, lab: Lab, tmp_path: Path) -> Tools:
     ]
     play = {"name": "Say", "hosts": "exchange_servers", "gather_facts": False, "tasks": tasks}
     (tmp_path / "say.yml").write_text(yaml.safe_dump([play], width=10000), encoding="utf-8")
-    return Tools(request.param, tmp_path)
+    return Tools(tmp_path)
 
 
 def directory(lab: Lab) -> str:

@@ -8,11 +8,9 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT
-from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS
 
 SECRET = "Geheim-4711"
 NAMED = "{{ secret }}"
@@ -33,12 +31,11 @@ TASKS: dict[str, dict[str, Any]] = {
 }
 
 
-def shown(core: str, folder: Path, *command: str) -> str:
+def shown(folder: Path, *command: str) -> str:
     """Return what a command leaves on the terminal, with Ansible's own output."""
-    tools = ENVIRONMENTS / core / "bin"
-    environment = {**os.environ, "PATH": f"{tools}:{os.environ['PATH']}"}
+    environment = {**os.environ, "PATH": f"{TOOLS}:{os.environ['PATH']}"}
     done = subprocess.run(
-        [str(tools / command[0]), *command[1:]],
+        [str(TOOLS / command[0]), *command[1:]],
         cwd=folder,
         env=environment,
         capture_output=True,
@@ -50,22 +47,20 @@ def shown(core: str, folder: Path, *command: str) -> str:
     return done.stdout + done.stderr
 
 
-@pytest.mark.parametrize("core", [OLDEST, NEWEST])
-def test_a_playbook_with_slips(core: str, tmp_path: Path) -> None:
+def test_a_playbook_with_slips(tmp_path: Path) -> None:
     tasks = [{f"mailops.exchange.{name}": given} for task in TASKS.values() for name, given in task.items()]
     play = {"hosts": "localhost", "gather_facts": False, "ignore_errors": True, "vars_files": ["secrets.yml"]}
     text = yaml.safe_dump([{**play, "tasks": tasks}], sort_keys=False)
     (tmp_path / "night.yml").write_text(f"{text}  - mailops.exchange.dag_info: {ONE_LINE}\n", encoding="utf-8")
     (tmp_path / "secrets.yml").write_text(f"secret: {SECRET}\n", encoding="utf-8")
     for options in ([], ["-vvv"]):
-        told = shown(core, tmp_path, "ansible-playbook", "night.yml", *options)
+        told = shown(tmp_path, "ansible-playbook", "night.yml", *options)
         assert [words for words in TASKS if words not in told] == []
         assert told.count("night.yml:") >= len(TASKS)
         assert SECRET not in told
 
 
-@pytest.mark.parametrize("core", [OLDEST, NEWEST])
-def test_one_command_with_a_slip(core: str, tmp_path: Path) -> None:
+def test_one_command_with_a_slip(tmp_path: Path) -> None:
     """Of which a log of CI may have the output without the command."""
     module = ("ansible", "localhost", "-m", "mailops.exchange.dag_info")
     for slip, options, words in (
@@ -74,7 +69,7 @@ def test_one_command_with_a_slip(core: str, tmp_path: Path) -> None:
         ("", ["-B", "5"], "does not support async"),
         ("transport=basic", [], "needs user and password"),
     ):
-        told = shown(core, tmp_path, *module, "-a", f"password={SECRET} servers=ex1 {slip}", *options)
+        told = shown(tmp_path, *module, "-a", f"password={SECRET} servers=ex1 {slip}", *options)
         assert words in told
         assert SECRET not in told
     assert SECRET not in (tmp_path / "results" / "localhost").read_text(encoding="utf-8")

@@ -26,6 +26,7 @@ LIMIT = 600
 """Seconds after which a rehearsal counts as hanging. This is a timeout of the test, not a measurement."""
 
 TOOLS = Path(sys.executable).parent
+"""The folder with Python and Ansible."""
 
 
 @dataclass
@@ -98,18 +99,17 @@ def rehearse(
     faults: list[dict[str, Any]] | None = None,
     check: bool = False,
     arguments: list[str] | None = None,
-    tools: Path = TOOLS,
 ) -> Run:
-    """Rehearse an estate as `make rehearse` does. ``tools``: the folder with Python and Ansible."""
+    """Rehearse an estate as `make rehearse` does."""
     path = estate if isinstance(estate, Path) else write(folder, "estate.yml", estate)
     out = folder / ("check" if check else "run")
-    command = [str(tools / "python"), "-m", "lab", "rehearse", str(path), "--out", str(out)]
+    command = [str(TOOLS / "python"), "-m", "lab", "rehearse", str(path), "--out", str(out)]
     # A fault strikes at a numbered call, and other weather would change the numbers.
     command += ["--weather", "calm" if faults else weather()]
     command += ["--check"] if check else []
     command += ["--faults", str(write(folder, "faults.yml", faults))] if faults else []
     command += ["--", *arguments] if arguments else []
-    environment = os.environ | {"PATH": f"{tools}:{os.environ['PATH']}"}
+    environment = os.environ | {"PATH": f"{TOOLS}:{os.environ['PATH']}"}
     done = subprocess.run(
         command, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=LIMIT, check=False
     )
@@ -143,7 +143,7 @@ class Serving:
         self.out = out
         self.inventory = out / "inventory.yml"
 
-    def play(self, playbook: str, *arguments: str, record: str = "record", tools: Path = TOOLS) -> Run:
+    def play(self, playbook: str, *arguments: str, record: str = "record") -> Run:
         """Run a playbook of the collection, or one given by its path. Its record is written to a separate folder."""
         named = playbook if playbook.endswith(".yml") else f"mailops.exchange.{playbook}"
         folder = self.out / record
@@ -153,7 +153,7 @@ class Serving:
         }
 
         done = subprocess.run(
-            [str(tools / "ansible-playbook"), "-i", str(self.inventory), named, *arguments],
+            [str(TOOLS / "ansible-playbook"), "-i", str(self.inventory), named, *arguments],
             cwd=ROOT,
             env=environment,
             capture_output=True,

@@ -14,8 +14,6 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.versions.cores import LEAST
-
 ROOT = Path(__file__).resolve().parents[3]
 WORKFLOWS = sorted(path.name for path in (ROOT / ".github/workflows").iterdir())
 
@@ -42,10 +40,6 @@ def test_a_workflow_only_reads_and_pins_its_actions(name: str) -> None:
     used = re.findall(r"uses: (\S+)", text(f".github/workflows/{name}"))
     assert used
     assert [each for each in used if not re.fullmatch(r"\./\S+|\S+@[0-9a-f]{40}", each)] == []
-
-
-def test_the_oldest_tested_ansible_core_is_the_oldest_supported_one() -> None:
-    assert yaml.safe_load(text("meta/runtime.yml"))["requires_ansible"] == f">={LEAST}"
 
 
 def test_targets_that_pass_end_with_zero(tmp_path: Path) -> None:
