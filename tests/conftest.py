@@ -136,7 +136,7 @@ def own_ansible_home(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.T
 
 @pytest.fixture(autouse=True)
 def fewer_forks(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
-    """Let ansible-playbook fork only for modules. The other releases of ansible-core have other private names."""
+    """Let ansible-playbook fork only for modules. tests/versions tries Ansible as users have it."""
     if not request.path.is_relative_to(ROOT / "tests/versions"):
         monkeypatch.setenv("TESTS_FORKS", "modules")
 
@@ -158,7 +158,7 @@ def passwords_forgotten() -> Iterator[None]:
 
 @pytest.fixture(autouse=True)
 def secrets_forgotten() -> Iterator[None]:
-    """Keep ansible-core 2.22 from hiding one test's passwords, which may be single letters, in the next test."""
+    """Keep Ansible from hiding one test's passwords, which may be single letters, in the next test."""
     yield
     secrets = sys.modules.get("ansible.module_utils._internal._secrets")
     if secrets and (masker := secrets._secret_masker)._secrets:

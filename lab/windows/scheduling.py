@@ -47,7 +47,7 @@ class TransferableLock:
             self._block.release()
 
     def locked(self) -> bool:
-        """Return whether a thread owns the lock. `threading.Condition` needs this since Python 3.14."""
+        """Return whether a thread owns the lock. `threading.Condition` needs this."""
         return self._block.locked()
 
     __enter__ = acquire

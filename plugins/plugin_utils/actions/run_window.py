@@ -19,7 +19,7 @@ def window_of_run(variables: Mapping[str, Any]) -> window.Window:
     try:
         return window.resolve(run.start_after, run.stop_after, time.time())
     except dates.InvalidDate:
-        # ansible-core 2.22 hides secrets in what a callback gets, even inside of times.
+        # Ansible hides secrets in what a callback gets, even inside of times.
         return window.Window(None, None)
 
 

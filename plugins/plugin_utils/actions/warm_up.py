@@ -77,5 +77,5 @@ def _load_common_parts() -> None:
 
         Cipher(algorithms.AES(bytes(16)), modes.CBC(bytes(16))).encryptor()
     catalogue.builtin_updates()
-    # For a loop without items, ansible-core 2.21 reads the stack. The first reading resolves the paths of all modules.
+    # For a loop without items, Ansible reads the stack. The first reading resolves the paths of all modules.
     inspect.stack()

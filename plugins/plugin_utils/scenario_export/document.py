@@ -37,7 +37,7 @@ HEAD = """\
 
 
 class _Dumper(yaml.SafeDumper):
-    """A dumper that accepts texts from Ansible. Before 2.19, those that are not templates have a type of their own."""
+    """A dumper that accepts Ansible's tagged texts, which have a type of their own."""
 
 
 _Dumper.add_multi_representer(str, lambda dumper, text: dumper.represent_str(str.__str__(text)))

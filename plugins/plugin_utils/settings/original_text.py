@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The original text of values that YAML has converted.
 
-AWX gives a job its extra variables as ``name: !unsafe '0612345'``, and ansible-core 2.19 and later read such a text as
-if it had no quotes: as a number, a date, or yes or no. Texts, above all passwords, are restored from the place where
-they were written, or from the environment, in which credentials of AWX pass them on as well.
+AWX gives a job its extra variables as ``name: !unsafe '0612345'``, and Ansible reads such a text as if it had no
+quotes: as a number, a date, or yes or no. Texts, above all passwords, are restored from the place where they were
+written, or from the environment, in which credentials of AWX pass them on as well.
 """
 
 import os

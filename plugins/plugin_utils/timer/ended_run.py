@@ -15,8 +15,8 @@ from .run_folder import SavedRun, Stage
 
 LAST_LINES = 15
 """So many lines of the output explain a run that has no record."""
-_ERROR = re.compile(r"^(?:\[ERROR\]: |ERROR! |ERROR: )", re.MULTILINE)
-"""How Ansible begins an error of its own: since ansible-core 2.19, before it, and before it has read its settings."""
+_ERROR = re.compile(r"^(?:\[ERROR\]: |ERROR: )", re.MULTILINE)
+"""How Ansible begins an error of its own: after it has read its settings, and before."""
 
 
 class End(Enum):

@@ -9,17 +9,12 @@
 
 - name: Record the settings of this server for the preflight checks
   ansible.builtin.set_fact:
-    preflight_own_options: "{{ preflight_own_packages | combine(preflight_own_services) }}"
-  # These are Jinja dictionaries. In a YAML mapping, ansible-core 2.18 would turn templated numbers and nulls into text.
-  vars:
-    preflight_own_packages: >-
-      {{ {'catalogue': mailops_exchange_catalogue | default(none) | mailops.exchange.setting('catalogue'),
-          'setup_account': mailops_exchange_setup_user | default(none) | mailops.exchange.setting('setup_user'),
-          'verify': preflight_verify_package,
-          'setup_account_complete': preflight_setup_account_complete,
-          'connector_by_job': preflight_connector_by_job} }}
-    preflight_own_services: >-
-      {{ {'interfering_services':
-            mailops_exchange_interfering_services | default(none) | mailops.exchange.setting('interfering_services'),
-          'keep_services':
-            mailops_exchange_keep_services | default(none) | mailops.exchange.setting('keep_services')} }}
+    preflight_own_options:
+      catalogue: "{{ mailops_exchange_catalogue | default(none) | mailops.exchange.setting('catalogue') }}"
+      setup_account: "{{ mailops_exchange_setup_user | default(none) | mailops.exchange.setting('setup_user') }}"
+      verify: "{{ preflight_verify_package }}"
+      setup_account_complete: "{{ preflight_setup_account_complete }}"
+      connector_by_job: "{{ preflight_connector_by_job }}"
+      interfering_services: >-
+        {{ mailops_exchange_interfering_services | default(none) | mailops.exchange.setting('interfering_services') }}
+      keep_services: "{{ mailops_exchange_keep_services | default(none) | mailops.exchange.setting('keep_services') }}"

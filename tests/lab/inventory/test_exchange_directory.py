@@ -291,7 +291,6 @@ def test_a_name_that_looks_like_a_template_stays_a_text(source: Source) -> None:
 def test_only_a_name_of_a_computer_is_that_of_a_host(
     source: Source, name: str, address: str, host: str, words: str
 ) -> None:
-    """ansible-core 2.18 evaluates the name of a host as a template, whatever its source."""
     attributes = source.lab.world.directory_model.server("OLD")["attributes"]
     kept = {key: attributes[key] for key in ("name", "networkAddress")}
     attributes |= {"name": [name], "networkAddress": [f"ncacn_ip_tcp:{address}"]}

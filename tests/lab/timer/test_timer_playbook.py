@@ -78,7 +78,7 @@ class Site:
 
     def variables(self):
         """Return the variables of each host, as a command without options gets them."""
-        # On the terminal, ansible-core 2.22 hides the password.
+        # On the terminal, Ansible hides the password.
         listing = self.home / "variables.json"
         status, _output, errors = self.run("ansible-inventory", "--list", "--output", listing)
         assert status == 0, errors

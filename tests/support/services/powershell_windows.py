@@ -87,7 +87,7 @@ class _Service:
 def with_powershell(lab: Lab, folder: Path) -> Iterator[None]:
     """Let the hosts of a running lab answer with PowerShell within the block. ``folder``: a new one for its files."""
     folder.mkdir()
-    # ansible-core 2.21 and later look for the interpreter by this name.
+    # Ansible looks for the interpreter by this name.
     (folder / "powershell").symlink_to(Path(program() or "").resolve())
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("PATH", f"{folder}:{os.environ['PATH']}")

@@ -20,7 +20,7 @@ def run(folder: Path, inventory: str, *, play: dict[str, Any] | None = None, **o
     path = folder / "inventory.yml"
     path.write_text(inventory, encoding="utf-8")
     loader = DataLoader()
-    # ansible-core 2.19 remembers what "." was, and would read the group_vars of an earlier test.
+    # Ansible remembers what "." was, and would read the group_vars of an earlier test.
     loader.set_basedir(str(folder))
     found = InventoryManager(loader=loader, sources=[str(path)])
     manager = VariableManager(loader=loader, inventory=found)

@@ -122,7 +122,7 @@ def test_valid_arguments_reach_the_action_and_leave_its_specification_unchanged(
 
 
 def test_ansible_has_nothing_to_show_beside_a_failure() -> None:
-    """Since ansible-core 2.19, the source of a task is shown below every failure."""
+    """Ansible shows the source of a task below every failure."""
     action = make(Asks, {})
     action._task._ds = {"args": {"password": SECRET}}
     action._connection._shell = SimpleNamespace(tmpdir=None)

@@ -18,7 +18,7 @@ RESULT: dict[str, Any] = {"changed": True, "digest": "3f91c", "port": 25, "msg":
 
 
 def masked(value: Any) -> Any:
-    """Mask values of an encrypted file as ansible-core 2.22 does."""
+    """Mask values of an encrypted file as Ansible does."""
     if isinstance(value, dict):
         return {masked(key): masked(each) for key, each in value.items()}
     if isinstance(value, bool):

@@ -3,13 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Addresses as people write them: IPv6 with and without brackets, with a zone, and with a port."""
 
-import errno
 import socket
 from typing import Any
-from unittest.mock import Mock
 
 import pytest
-import urllib3
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import addresses, diagnosis
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import NO_DNS, NO_SUCH_NAME, Unreachable
@@ -99,23 +96,3 @@ def test_a_silent_dns_server_is_told_from_an_unknown_name(
     assert caught.value.why == why
     assert caught.value.message.endswith("the name ex1.contoso.example does not resolve")
     assert caught.value.remedy.startswith("set ansible_host")
-
-
-@pytest.mark.parametrize(
-    ("failure", "why"),
-    [
-        (socket.gaierror(socket.EAI_AGAIN, "Temporary failure in name resolution"), NO_DNS),
-        (socket.gaierror(socket.EAI_NONAME, "Name or service not known"), NO_SUCH_NAME),
-        (socket.gaierror(socket.EAI_NODATA, "No address associated with hostname"), NO_SUCH_NAME),
-        (OSError(errno.EHOSTUNREACH, "No route to host"), ""),
-    ],
-)
-def test_dns_errors_are_recognized_with_urllib3_1(monkeypatch: pytest.MonkeyPatch, failure: OSError, why: str) -> None:
-    def connect(connection: Any) -> None:
-        raise urllib3.exceptions.NewConnectionError(connection, f"Failed to establish a new connection: {failure}")
-
-    monkeypatch.setattr(urllib3.connection.HTTPConnection, "_new_conn", connect)
-    monkeypatch.setattr(socket, "getaddrinfo", Mock(side_effect=failure))
-    with pytest.raises(Unreachable) as caught:
-        WinrmSession(Endpoint("ex1.contoso.example", user="a", password="b")).boot_time()
-    assert caught.value.why == why

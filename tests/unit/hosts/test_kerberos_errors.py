@@ -8,7 +8,6 @@ import errno
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.logon.lockout_guard import trying
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import libraries
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import LOGON_REFUSED, NO_KDC, Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.negotiation import begin_logon, wait_for_kdc
@@ -53,15 +52,6 @@ def test_only_a_kdc_that_has_seen_no_password_is_a_lost_connection() -> None:
     for number in (*range(-1765328384, -1765328128), *range(130)):
         for error in (Krb5Error(number), Exception(f"Major (851968): failure, Minor ({number % 2**32}): text")):
             assert kerberos_errors.why_unreachable(error) == (NO_KDC if number in without_kdc else LOGON_REFUSED)
-
-
-@pytest.mark.parametrize(("version", "is_named"), [("0.11.0", True), ("0.12.1", True), ("0.12.2", False)])
-def test_an_old_pyspnego_is_accepted_and_its_failure_names_the_upgrade(monkeypatch, version, is_named) -> None:
-    monkeypatch.setattr(libraries, "version_of", lambda name: version)
-    assert libraries.problem("pyspnego") == ""
-    error = Exception("Major (851968): Unspecified GSS failure, Minor (2529639053): Matching credential not found")
-    assert ("pip install 'pyspnego>=0.12.2'" in kerberos_errors.cause(error)[1]) == is_named
-    assert kerberos_errors.is_about_the_account(error)
 
 
 def logon(folder, answers, *, has_logged_on, password="right"):

@@ -13,8 +13,6 @@ from typing import Any
 
 import yaml
 
-from ansible.release import __version__ as ansible_version
-
 ROOT = Path(__file__).resolve().parents[3]
 WINDOWS = {
     "ansible_connection": "psrp",
@@ -86,9 +84,8 @@ def test_the_wait_and_the_awx_export_work_with_them(tmp_path: Path) -> None:
     (tmp_path / "site.yml").write_text(json.dumps(plays), encoding="utf-8")
     given = {"exchange_roll_wave_rounds": -1, "awx_setup_export_file": str(tmp_path / "objects.yml")}
     given |= {"awx_setup_update": ["exchange-newest-su", "windows-updates"], "awx_setup_credentials": "Windows"}
-    if not ansible_version.startswith("2.18."):
-        # The export only refers to the accounts, so their vault need not be there.
-        given["awx_setup_accounts"] = {"setup_user": "{{ vault_user }}"}
+    # The export only refers to the accounts, so their vault need not be there.
+    given["awx_setup_accounts"] = {"setup_user": "{{ vault_user }}"}
 
     command = [sys.executable, "-m", "ansible", "playbook", "-i", "hosts.json", "site.yml", "-e", json.dumps(given)]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)

@@ -48,11 +48,19 @@ def test_each_library_of_a_control_node_has_a_hash_and_only_the_legacy_list_has_
         assert any(pin.startswith("impacket==") for pin in pins) == (name == "legacy")
 
 
-def test_the_development_environment_keeps_within_them() -> None:
-    for line in (ROOT / "requirements/dev.txt").read_text(encoding="utf-8").splitlines():
-        name, version = line.partition(" ;")[0].split("==")
-        if name in libraries.LIBRARIES:
-            assert libraries.LIBRARIES[name].version_problem(version) == "", line
+def test_each_lower_bound_is_the_release_that_the_tests_run_with() -> None:
+    pins = dict(re.findall(r"(?m)^([\w-]+)==(\S+)", (ROOT / "requirements/dev.txt").read_text(encoding="utf-8")))
+    bounds = dict(re.findall(r"(?m)^(\w+)>=([\d.]+)", "\n".join(LINES).lower()))
+    bounds["ansible-core"] = libraries.LIBRARIES["ansible-core"].min_version
+    assert bounds == {name: pins[name] for name in bounds}
+    assert [name for name, library in libraries.LIBRARIES.items() if library.version_problem(pins[name])] == []
+
+
+def test_each_role_requires_the_same_ansible_core() -> None:
+    least = libraries.LIBRARIES["ansible-core"].min_version
+    roles = {path.parts[-3]: path.read_text(encoding="utf-8") for path in ROOT.glob("roles/*/meta/main.yml")}
+    assert "exchange_roll" in roles
+    assert [name for name, text in roles.items() if f'min_ansible_version: "{least}"' not in text] == []
 
 
 @pytest.mark.parametrize(

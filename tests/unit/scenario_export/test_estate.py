@@ -82,7 +82,7 @@ def test_the_file_says_what_the_estate_does() -> None:
 
 def test_server_data_stays_plain_text_in_the_export() -> None:
     class Unsafe(str):
-        """Text that is no template, as ansible-core 2.18 marks it."""
+        """A text with a type of its own, like Ansible's tagged ones."""
 
     said = "x\n  hosts: {{ 7 * 6 }}\x07\u2028y"
     estate = {**ESTATE, "settings": {f"{PREFIX}statements": [{"who": Unsafe(said)}]}}

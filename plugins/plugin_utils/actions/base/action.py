@@ -308,8 +308,7 @@ class ControlAction(ActionBase):
     def cleanup(self, force: bool = False) -> None:
         """Close the action's own connection, and keep Ansible from showing the task's source next to a failure.
 
-        It may contain a password. Since ansible-core 2.19, Ansible shows the arguments of an ad-hoc command, and the
-        lines around a playbook's task.
+        It may contain a password. Ansible shows the arguments of an ad-hoc command, and the lines around a task.
         """
         super().cleanup(force)
         forget_source(self._task)

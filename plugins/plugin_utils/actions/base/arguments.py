@@ -54,8 +54,8 @@ def resolve_aliases(aliases: Mapping[str, str], arguments: Mapping[str, Any]) ->
 def drop_empty_strings(spec: Mapping[str, OptionSpec], arguments: Mapping[str, Any]) -> dict[str, Any]:
     """Return the arguments without empty strings for options of another type, in suboptions too.
 
-    Before ansible-core 2.19, a template without a value (null) results in an empty string, which is no mapping, no
-    number and none of the choices. An option that takes any text keeps it, because it can be meant.
+    A variable that was left blank is an empty string, which is no mapping, no number and none of the choices. An option
+    that takes any text keeps it, because it can be meant.
     """
     kept = {}
     for name, value in arguments.items():

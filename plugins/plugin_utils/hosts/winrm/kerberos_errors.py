@@ -7,7 +7,6 @@ import errno
 import re
 
 from ..errors import LOGON_REFUSED, NO_KDC
-from ..libraries import install_remedy, is_older_than_recommended
 
 # krb5.h: the numbers of the protocol (RFC 4120) start here, followed by MIT's own errors [V].
 _BASE = -1765328384
@@ -33,12 +32,6 @@ OTHER_OWNER_REMEDY = (
     "mailops_exchange_kerberos_service: HOST then"
 )
 """The server cannot read a ticket for that name, but accepts one for HOST [V, ansible's issue 17758, pywinrm's 144]."""
-_NO_MATCHING_TICKET = -1765328243
-_OLD_PYSPNEGO = (
-    "there is no ticket for this spelling of the user",
-    "without a password, get a ticket with kinit. With one, upgrade pyspnego: this release fails if the domain spells "
-    f"the account in another letter case. {install_remedy('pyspnego')}",
-)
 _CAUSES: dict[int, tuple[str, str]] = {
     _BASE + 6: _NO_USER,
     _BASE + 7: (
@@ -74,7 +67,7 @@ _CAUSES: dict[int, tuple[str, str]] = {
     -1765328164: _UNRESOLVED_KDC,
     # The result for a KDC's name while no DNS server responds [V, MIT's sendto_kdc.c: translate_ai_error].
     errno.EAGAIN: _UNRESOLVED_KDC,
-    _NO_MATCHING_TICKET: _NO_TICKET,
+    -1765328243: _NO_TICKET,
     -1765328189: _NO_TICKET,
 }
 _MINOR_CODE = re.compile(r"Minor \((\d+)\)")
@@ -86,10 +79,7 @@ def cause(error: Exception) -> tuple[str, str] | None:
     """Return cause and remedy of an error, or None if it has no known number."""
     if _CREDENTIALS_EXPIRED in str(error):
         return EXPIRED_TICKET
-    code = _number(error)
-    if code == _NO_MATCHING_TICKET and is_older_than_recommended("pyspnego"):
-        return _OLD_PYSPNEGO
-    return _CAUSES.get(code)
+    return _CAUSES.get(_number(error))
 
 
 def _number(error: Exception) -> int:
@@ -123,7 +113,7 @@ def is_wrong_password(error: Exception) -> bool:
 
 def is_about_the_account(error: Exception) -> bool:
     """Return whether there is no ticket or the domain refuses the account, so that no server can be logged on to."""
-    return cause(error) in (_NO_TICKET, _OLD_PYSPNEGO, _NO_USER, _WRONG_PASSWORD, _LOCKED, _EXPIRED)
+    return cause(error) in (_NO_TICKET, _NO_USER, _WRONG_PASSWORD, _LOCKED, _EXPIRED)
 
 
 def is_unusable_account(error: Exception) -> bool:

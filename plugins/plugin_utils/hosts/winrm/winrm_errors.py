@@ -350,8 +350,7 @@ def _tls_error(error: Exception, endpoint: Endpoint, where: str) -> HostError:
 def _network_error(error: Exception, endpoint: Endpoint, host: str, may_have_run: bool) -> HostError:
     text = str(error)
     where = f"{host} ({endpoint.url})"
-    # urllib3 1.26 passes on only the resolver's error, whose numbers are the negative ones on Linux.
-    if any(sign in text for sign in ("NameResolutionError", "Failed to resolve", "getaddrinfo", "[Errno -")):
+    if any(sign in text for sign in ("NameResolutionError", "Failed to resolve")):
         return unresolved_name(host, endpoint.address, is_temporary=f"[Errno {socket.EAI_AGAIN}]" in text)
     if "NewConnectionError" in text:
         if "refused" in text:
