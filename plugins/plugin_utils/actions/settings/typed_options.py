@@ -4,6 +4,7 @@
 """Compare the options of the command line with the inventory: what they replace, and where they have no effect."""
 
 import re
+import time
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
@@ -15,7 +16,7 @@ from ansible.utils.vars import load_extra_vars
 from ansible.vars.manager import VariableManager
 
 from ...ansible_internals import drop_extra_vars, inventory_of, limit_patterns
-from ...settings import scopes, slips
+from ...settings import scopes, slips, window
 from ...settings.check import GivenVariable
 from ...settings.run_checks import WINDOW_SETTINGS, Problem, VariablesByHost
 from ...settings.spec import PREFIX, settings
@@ -24,6 +25,7 @@ from ..ansible_config import ansible_setting
 from .setting_variables import resolve_variable
 
 _START = f"{PREFIX}start_after"
+_END = f"{PREFIX}stop_after"
 
 
 def connection_problems() -> list[Problem]:
@@ -56,11 +58,25 @@ class TypedOptions:
         """Return the start of the maintenance window that a blank extra variable has removed, or an empty text."""
         if _START not in self._extra or not is_blank(self._extra[_START]):
             return ""
+        return self._configured(_START)
+
+    def overridden_window(self) -> dict[str, str]:
+        """Return ``start`` and ``end`` of the inventory's maintenance window, if extra variables have replaced it."""
+        if _START not in self._extra and _END not in self._extra:
+            return {}
+        start = self._configured(_START)
+        end = self._configured(_END)
+        variables = scopes.by_setting(next(iter(self._servers.values()), ()))
+        given = (scopes.value_of("start_after", variables), scopes.value_of("stop_after", variables))
+        return {"start": start, "end": end} if window.is_overridden((start, end), given, time.time()) else {}
+
+    def _configured(self, name: str) -> str:
+        """Return the value that a setting of the window would have without -e, or an empty text."""
         for variables in self._without_extra_vars:
             templar = self._templar.copy_with_new_env(available_variables={**variables, **self._extra})
-            start, mistakes = read(settings()[_START], resolve_variable(templar, _START, variables.get(_START)).value)
-            if start and not mistakes:
-                return str(start)
+            value, mistakes = read(settings()[name], resolve_variable(templar, name, variables.get(name)).value)
+            if value and not mistakes:
+                return str(value)
         return ""
 
     def _missed_exclusions(self, host_pattern: str) -> Iterator[Problem]:
