@@ -13,6 +13,12 @@ file: {"5.5": "{number}", "2000": "NTFS_{number}.EML", "2003": "NTFS_{number}.EM
 # Seconds until a message is delivered, and until a server that did not run then tries again [R]. pickup: between two looks
 # into the Pickup folder [V, Microsoft's "Pickup directory and Replay directory"; up to Exchange 2003 R].
 seconds: {pickup: 5, deliver: 2, again: 60, tries: 10}
+# Since Exchange 2013: seconds until each further try of a deferred message. A database's queue and a single message wait five
+# minutes; an Edge Transport server makes four short tries, and then one every ten minutes [V, Microsoft's "Message retry,
+# resubmit, and expiration intervals"; Set-MalwareFilteringServer]. The lab gives up after an hour.
+retries:
+  mailbox: [300, 300, 300, 300, 300, 300, 300, 300, 300, 300, 300, 300]
+  edge: [60, 60, 60, 60, 600, 600, 600, 600, 600, 600]
 # What the service says: captured in many public sessions with it [V]; of 5.5 [R].
 banner:
   "5.5": "{host} ESMTP Server (Microsoft Exchange Internet Mail Service 5.5.{build}.0) ready"

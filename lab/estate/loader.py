@@ -10,7 +10,7 @@
 * each machine (hosts, controllers): os, os_service_pack, channel, services, processes, free_mb, clock_skew,
   admin_rights;
 * each host: product, edition, service_pack, build, site, activation_policy (None before Exchange 2013), move_now,
-  max_active, max_preferred,
+  max_active, max_preferred, pickup_folder,
   dag (the database availability group that it is a member of, or None), components, certificate_ends,
   queue_minutes (None except for an Edge Transport server), filtered_token, poison_messages, command_processor,
   outgoing_messages, idle_queues, denied_pages, switched_off,
@@ -216,6 +216,7 @@ def _complete_host(host: dict[str, Any]) -> None:
     host.setdefault("move_now", False)
     host.setdefault("max_active", None)
     host.setdefault("max_preferred", None)
+    host.setdefault("pickup_folder", None)
     host.setdefault("queue_minutes", 2 if host["role"] == "edge" else None)
     host.setdefault("filtered_token", False)
     host.setdefault("poison_messages", 0)

@@ -212,6 +212,7 @@ def _check_today(rules: Rules, name: str) -> None:
             "move_now",
             "max_active",
             "max_preferred",
+            "pickup_folder",
             "internet_facing",
             "subscribed",
             "installation_broken_off",

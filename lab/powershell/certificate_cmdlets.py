@@ -65,6 +65,7 @@ def _get_transport_service(organization: Organization, here: Server, parameters:
             "Name": server.name.upper(),
             "InternalTransportCertificateThumbprint": server.certificate_for("SMTP"),
             "MessageTrackingLogEnabled": server.tracks_messages,
+            "PickupDirectoryPath": server.pickup_folder,
             "Identity": entry,
             "DistinguishedName": entry.properties["DistinguishedName"],
             "IsValid": True,

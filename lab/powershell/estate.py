@@ -24,6 +24,7 @@ from .copies import Copy, Database
 from .dags import Dag
 from .front_end import FrontEnd
 from .health import follow_update
+from .mail import default_pickup
 from .management_shell import ManagementShell
 from .mounting import Mounting
 from .organization import ACTIVE, INACTIVE, NOT_WIDE, WIDE, Organization, Server
@@ -171,6 +172,8 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
     server.move_now = settings["move_now"]
     server.max_active = settings["max_active"]
     server.max_preferred = settings["max_preferred"]
+    moved_pickup = settings["pickup_folder"]
+    server.pickup_folder = (moved_pickup or default_pickup(host)) if moved_pickup is not False else None
     server.own_port = "own_port" not in host.lacks
     organization.add(server)
     if host.more.edge is not None:

@@ -93,6 +93,8 @@ class Server:
     tells_queues: bool = True
     tracks_messages: bool = True
     """Value of MessageTrackingLogEnabled."""
+    pickup_folder: str | None = None
+    """Value of PickupDirectoryPath. None turns the folder off."""
     certificates: list[Certificate] = field(default_factory=list)
     mitigations: list[str] = field(default_factory=list)
     """Mitigations that the mitigation service has applied."""
@@ -171,6 +173,8 @@ class Tracked:
     message: str
     to: str
     """Name of the server that the event is about."""
+    status: str = ""
+    """Value of RecipientStatus."""
 
 
 @dataclass

@@ -5,7 +5,7 @@
 
 from collections.abc import Mapping
 from enum import IntEnum
-from typing import Final, TypedDict
+from typing import Final, NotRequired, TypedDict
 
 TURNED_OFF: Final = "none"
 """In place of a recipient: no test message is sent."""
@@ -14,6 +14,8 @@ SMTP: Final = "smtp"
 WAYS: Final = (PICKUP, SMTP)
 """Only the Pickup folder leads into a server's own queue, because port 25 may pass a message to any member of its DAG
 [V, Microsoft's "Mail routing"]. Only SMTP shows that other servers can reach it."""
+SYSTEM_SMTP: Final = "smtp_system"
+"""SMTP to the system mailbox beside a site's own address, where the Pickup folder does not lead to that mailbox."""
 
 MailBaseline = dict[str, dict[str, str]]
 """Server -> way into it -> the result of a test message before the update."""
@@ -26,12 +28,15 @@ class MailTest(TypedDict):
     address: str
     result: str
     """Without a message: open, closed or rejected (the address, for good). With one: delivered, through (accepted, and
-    gone from the queue), taken (accepted, but not traced), refused, rejected, returned (accepted, but not delivered),
-    stuck (still in the queue) or lost (unlike before the update, not traced). Else untested."""
+    gone from the queue), bypassed (either, but by the queue of another server), taken (accepted, but not traced),
+    refused, rejected, blocked (by a rule, perhaps for its sender), returned (accepted, but not delivered), stuck (still
+    in the queue) or lost (unlike before the update, not traced). Else untested."""
     why: str
     """The reason, if the result is not good."""
     waiting: int | None
     """How many messages are in the queue, or None if that is unknown."""
+    cannot_deliver: NotRequired[str]
+    """The server whose database does not take the message, or another one than this in whose queue it is stuck."""
 
 
 class Proof(IntEnum):
@@ -42,7 +47,7 @@ class Proof(IntEnum):
     PASSED_ON = 2
 
 
-_PROOFS = {"delivered": Proof.PASSED_ON, "through": Proof.PASSED_ON, "taken": Proof.ACCEPTED}
+_PROOFS = {**dict.fromkeys(("delivered", "through", "bypassed"), Proof.PASSED_ON), "taken": Proof.ACCEPTED}
 
 
 def proof(result: str | None) -> Proof:
@@ -62,4 +67,4 @@ def join_baselines(*baselines: MailBaseline) -> MailBaseline:
 
 def working_ways(results: Mapping[str, str]) -> dict[str, Proof]:
     """Return the ways of a server's baseline that have at least accepted a message, with what they have proven."""
-    return {way: proof(results[way]) for way in WAYS if proof(results.get(way))}
+    return {way: proof(results[way]) for way in (PICKUP, SYSTEM_SMTP, SMTP) if proof(results.get(way))}

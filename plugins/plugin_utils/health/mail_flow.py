@@ -1,41 +1,37 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Send a test message into a server, by its Pickup folder or by SMTP, and see what becomes of it.
-
-Since Exchange 2013, the tracking logs show the message until it is delivered. If a message has left the queue of an
-earlier version, it was delivered to a mailbox, passed to the next server, or returned to its sender: only somebody who
-opens the mailbox can see whether it is there.
-"""
+"""Send a test message into a server, by its Pickup folder or by SMTP, and wait for what becomes of it."""
 
 import ntpath
 import secrets
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from email.message import EmailMessage
+from functools import partial
 
 from ..cmdlets.shell import ExchangeShell
-from ..exchange.servers.message_tracking import Trail, is_tracking_off
-from ..exchange.servers.smtp import MessageRefused, RecipientRejected, message, submit_message
-from ..formats.mail_tests import PICKUP, SMTP, TURNED_OFF, MailTest, Proof
-from ..hosts.computer import computer_name
-from ..hosts.errors import CommandFailed, HostError, Refused, Unreadable, WaitTimeout
+from ..exchange.servers import smtp
+from ..exchange.servers.mail_verdict import join_reasons
+from ..exchange.servers.message_tracking import Trail
+from ..exchange.servers.smtp import MessageRefused, RecipientRejected, SenderRejected
+from ..formats.mail_tests import PICKUP, SMTP, TURNED_OFF, MailTest, Proof, proof
+from ..hosts.errors import Refused, WaitTimeout
 from ..hosts.session import Session
 from ..wording.durations import format_wait
+from ..wording.lists import summarise_names
 from .mail_servers import MailServer
+from .mail_watches import FILE_ERRORS, QueueWatch, TrailWatch, file_names, queue_files
 
-_INTERVAL = 5.0
-"""Seconds between two checks of a folder. Exchange looks into its Pickup folder that often [V]."""
-_SEARCH_INTERVAL = 10.0
-"""Seconds between two searches of the tracking logs. Most messages are delivered before the second one."""
+type Watch = QueueWatch | TrailWatch
+
+_PICKUP_INTERVAL = 5.0
+"""Exchange looks into its Pickup folder that often [V]."""
 _UNPROVEN_PICKUP_SECONDS = 30.0
 _UNPROVEN_DELIVERY_SECONDS = 120.0
 """The longest waits for something that is not known to work."""
-_MAX_FILES_READ = 20
-"""Maximum of files that are read to find the test message among those that stay in the queue."""
-_FILE_ERRORS = (CommandFailed, Refused, Unreadable)
-"""A lost connection is not among them: it says nothing about mail, and the task is repeated."""
+_REFUSALS = {RecipientRejected: "rejected", SenderRejected: "blocked", MessageRefused: "refused"}
 
 
 @dataclass(frozen=True)
@@ -51,55 +47,63 @@ class Sender:
     timeout: float = 0.0
     """Seconds to accept a message on a way that is known to work, and as many again to pass it on."""
 
-    def ask(self, server: MailServer) -> MailTest:
-        """Return whether a server would get a test message, and by which ways. Nothing is sent."""
-        ways = []
-        why_no_pickup = self._why_not_by(PICKUP, server)
-        if not why_no_pickup:
-            ways.append(f"for {server.mailbox} in {server.pickup}")
+    def __post_init__(self) -> None:
+        """Refuse an address that SMTP cannot carry."""
+        if not (self.named_recipient.isascii() and self.named_recipient.isprintable()):
+            raise Refused(
+                f"the recipient {self.named_recipient!r} has a character that Exchange allows in no address",
+                remedy="specify an address in ASCII, such as mailtest@contoso.example, with a domain in its xn-- form",
+            )
 
+    def ask(self, server: MailServer) -> MailTest:
+        """Return whether test messages would test a server, and by which ways. Nothing is sent."""
+        why_no_pickup = self._why_not_by(PICKUP, server) or self.why_untraceable(PICKUP, server)
         why_no_smtp = self._why_not_by(SMTP, server)
         if not why_no_smtp:
-            recipient = self._recipient(SMTP, server)
             try:
-                submit_message(server.address, self.port, recipient, None)
-                ways.append(f"for {recipient} on port {self.port}")
+                self._probe(server)
             except MessageRefused as error:
                 if self.named_recipient:
                     return server.result("rejected" if isinstance(error, RecipientRejected) else "closed", str(error))
                 why_no_smtp = str(error)
+        if why_no_pickup and not why_no_smtp and server.keeps_logs:
+            may_bypass = server.in_dag and server.port_may_bypass
+            why_no_smtp = self.why_untraceable(SMTP, server) or (self._why_bypassed(server) if may_bypass else "")
 
+        ways = [] if why_no_pickup else [f"for {server.mailbox} in {server.pickup}"]
+        ways += [] if why_no_smtp else [f"for {self._recipient(SMTP, server)} on port {self.port}"]
         if ways:
             return server.result("open", ", and ".join(ways))
-        return server.result("untested", "; ".join(dict.fromkeys([why_no_pickup, why_no_smtp])))
+        return server.result("untested", join_reasons([why_no_pickup, why_no_smtp]))
 
     def send(self, server: MailServer, way: str, proven: Proof) -> MailTest:
         """Send a test message, and return what became of it. ``proven``: what that way is known to prove."""
         if reason := self._why_not_by(way, server):
             return server.result("untested", reason)
-        marker = secrets.token_hex(8)
-        mail = message(self._recipient(way, server), server.name, marker)
-        queued_before = self._queue_files(server)
+        test = self._send_as_any_sender(server, way, proven)
+        if test["result"] == "returned" and server.spare_mailbox and self._recipient(way, server) == server.mailbox:
+            # A health mailbox can be corrupt, and after a switchover it is not that of the baseline.
+            return self._send_as_any_sender(replace(server, mailbox=server.spare_mailbox), way, proven)
+        return test
 
-        if way == SMTP:
-            refusal = self._submit(server, mail, retries=bool(proven))
+    def why_untraceable(self, way: str, server: MailServer) -> str:
+        """Return why a message can arrive without any log showing it, or an empty text."""
+        logs = server.keeps_logs
+        if self._recipient(way, server) != server.mailbox:
+            # The site's mailbox can be on any server.
+            without_logs = [name for name, keeps_logs in logs.items() if not keeps_logs]
+        elif logs.get(server.mailbox_server, True) or (way == PICKUP and logs.get(server.computer)):
+            without_logs = []
         else:
-            seconds = self.timeout if proven else min(self.timeout, _UNPROVEN_PICKUP_SECONDS)
-            refusal = self._drop(server, mail, marker, seconds)
-        if refusal:
-            return refusal
+            without_logs = [server.mailbox_server]
+        return _tracking_is_off(without_logs) if without_logs else ""
 
-        seconds = self.timeout if proven == Proof.PASSED_ON else min(self.timeout, _UNPROVEN_DELIVERY_SECONDS)
-        if not server.has_tracking_logs:
-            return self._wait_for_queue(server, queued_before, marker, seconds)
-        if self.shell is None:
-            return server.result("taken", "no Mailbox server can be asked for the tracking logs")
-        trail = Trail(self.shell, str(mail["Message-ID"]), [computer_name(self.session), server.mailbox_server])
-        return self._wait_for_delivery(server, trail, seconds, retries=proven == Proof.PASSED_ON)
-
-    def is_untraceable(self, server: MailServer) -> bool:
-        """Return whether a server's database is on one without tracking logs, to which port 25 may pass any message."""
-        return bool(self.shell and server.mailbox_server and is_tracking_off(self.shell, server.mailbox_server))
+    def _why_bypassed(self, server: MailServer) -> str:
+        """Return why a message by SMTP that another server has logged proves nothing about this one."""
+        if not server.keeps_logs.get(server.computer, True):
+            return _tracking_is_off([server.computer])
+        bypass = f"port {self.port} can pass a message to the queue of another server"
+        return bypass if server.pickup else join_reasons([server.why_no_pickup, bypass])
 
     def _recipient(self, way: str, server: MailServer) -> str:
         return self.named_recipient if way == SMTP and self.named_recipient else server.mailbox
@@ -113,12 +117,88 @@ class Sender:
         if not self._recipient(way, server):
             return server.why_no_mailbox
         if way == PICKUP:
-            return "" if self._file_names(server.pickup) is not None else "its Pickup folder was not found"
+            return "" if file_names(self.session, server.pickup) is not None else server.why_no_pickup
         if not self.port:
             return "mailops_exchange_mail_port is 0"
         return "" if server.address else "its IP address is unknown"
 
-    def _submit(self, server: MailServer, mail: EmailMessage, *, retries: bool) -> MailTest | None:
+    def _probe(self, server: MailServer) -> None:
+        """Raise MessageRefused unless the server accepts the recipient, from one of the two senders."""
+        probe = partial(smtp.submit_message, server.address, self.port, self._recipient(SMTP, server), None)
+        try:
+            probe()
+        except SenderRejected as refusal:
+            try:
+                probe(from_outside=True)
+            except MessageRefused:
+                raise refusal from None
+
+    def _send_as_any_sender(self, server: MailServer, way: str, proven: Proof) -> MailTest:
+        """Send as the recipient. If a rule blocks that, as one against spoofing does, send as somebody outside."""
+        seconds = self.timeout if proven == Proof.PASSED_ON else min(self.timeout, _UNPROVEN_DELIVERY_SECONDS)
+        test = self._follow(partial(self._hand_in, server, way, from_outside=False), proven, seconds)
+        if test["result"] != "blocked":
+            return test
+        from_outside = self._follow(partial(self._hand_in, server, way, from_outside=True), proven, seconds)
+        # A server may object to that sender only when it hears the recipient, whose address is then not to blame.
+        return test if from_outside["result"] == "rejected" else from_outside
+
+    def _follow(self, hand_in: Callable[[Proof], Watch | MailTest], proven: Proof, seconds: float) -> MailTest:
+        """Hand in a message, and wait for its result. Halfway, send a second one, which may arrive in its place.
+
+        Exchange retries a deferred message only after five minutes [V, Microsoft's "Message retry, resubmit, and
+        expiration intervals"], although all other mail may flow.
+        """
+        first = hand_in(proven)
+        if isinstance(first, dict):
+            return first
+        interval = first.interval if isinstance(first, TrailWatch) else min(first.interval, self.session.poll_interval)
+        wait = partial(self.session.wait, what="a test message to arrive", timeout=seconds / 2, interval=interval)
+        with suppress(WaitTimeout):
+            return wait(first.look)
+
+        second = hand_in(Proof.NONE)
+
+        def if_substitute(test: MailTest | None) -> MailTest | None:
+            if test is None or (test["result"] == "bypassed" and first.is_in_own_queue):
+                return None
+            return test if proof(test["result"]) == Proof.PASSED_ON else None
+
+        with suppress(WaitTimeout):
+            return wait(lambda: first.look() or if_substitute(second if isinstance(second, dict) else second.look()))
+        if isinstance(second, QueueWatch) and (test := if_substitute(second.overdue(seconds))):
+            return test
+        return first.overdue(seconds)
+
+    def _hand_in(self, server: MailServer, way: str, proven: Proof, *, from_outside: bool) -> Watch | MailTest:
+        """Give a server a new message. Return how to follow it, or the result if that is not possible."""
+        marker = secrets.token_hex(8)
+        recipient = self._recipient(way, server)
+        mail = smtp.message(recipient, server.name, marker, from_outside=from_outside)
+        queued_before = queue_files(self.session, server)
+
+        if way == PICKUP:
+            seconds = self.timeout if proven else min(self.timeout, _UNPROVEN_PICKUP_SECONDS)
+            refusal = self._drop(server, mail, marker, seconds)
+        else:
+            refusal = self._submit(server, mail, retries=bool(proven), from_outside=from_outside)
+        if refusal:
+            return refusal
+
+        if not server.has_tracking_logs:
+            return QueueWatch(self.session, server, marker, queued_before)
+        if self.shell is None or not server.keeps_logs:
+            return server.result("taken", "no Mailbox server can be asked for the tracking logs")
+        return TrailWatch(
+            server,
+            Trail(self.shell, str(mail["Message-ID"]), server.keeps_logs),
+            destination=server.mailbox_server if recipient == server.mailbox else "",
+            why_untraceable=self.why_untraceable(way, server),
+            why_bypassed=self._why_bypassed(server) if way != PICKUP and server.port_may_bypass else "",
+            outlasts_errors=proven == Proof.PASSED_ON,
+        )
+
+    def _submit(self, server: MailServer, mail: EmailMessage, *, retries: bool, from_outside: bool) -> MailTest | None:
         """Submit a message by SMTP. Return the result if the server does not accept it."""
         refusal = None
 
@@ -126,9 +206,11 @@ class Sender:
             nonlocal refusal
             refusal = None
             try:
-                submit_message(server.address, self.port, str(mail["To"]), mail, self.timeout)
+                smtp.submit_message(
+                    server.address, self.port, str(mail["To"]), mail, self.timeout, from_outside=from_outside
+                )
             except MessageRefused as error:
-                refusal = server.result("rejected" if isinstance(error, RecipientRejected) else "refused", str(error))
+                refusal = server.result(_REFUSALS[type(error)], str(error))
                 return None if error.is_temporary and retries else True
             return True
 
@@ -140,7 +222,7 @@ class Sender:
         """Put a message into the Pickup folder. Return the result if the server does not take it, and leave no file."""
         session = self.session
         path = rf"{server.pickup}\{marker}.eml"
-        lines = mail.as_string().splitlines()
+        lines = smtp.pickup_file(mail)
         try:
             if server.has_tracking_logs:
                 session.write_text(path, lines)
@@ -151,12 +233,12 @@ class Sender:
                 lambda: session.file_size(path) is None or None,
                 what=f"{server.name} to pick up a test message",
                 timeout=seconds,
-                interval=_INTERVAL,
+                interval=_PICKUP_INTERVAL,
             )
         except WaitTimeout:
             session.delete(path)
             return server.result("refused", f"it stayed in the Pickup folder for {format_wait(seconds)}")
-        except _FILE_ERRORS as error:
+        except FILE_ERRORS as error:
             return server.result("untested", f"its Pickup folder cannot be used: {error.message}")
         return None
 
@@ -165,82 +247,13 @@ class Sender:
         self.session.write_text(draft, lines)
         try:
             self.session.move_file(draft, path)
-        except _FILE_ERRORS:
+        except FILE_ERRORS:
             self.session.delete(draft)
             raise
 
-    def _wait_for_delivery(self, server: MailServer, trail: Trail, seconds: float, *, retries: bool) -> MailTest:
-        """Wait until the tracking logs show what became of the message."""
-        why_unseen = "the tracking logs do not show it"
 
-        def search() -> MailTest | None:
-            nonlocal why_unseen
-            try:
-                final = trail.final_result()
-            except HostError as error:
-                why_unseen = f"the tracking logs cannot be read: {error.message}"
-                return None if retries else server.result("taken", why_unseen)
-            return server.result(*final) if final else None
-
-        try:
-            what = "the test message to be delivered"
-            return self.session.wait(search, what=what, timeout=seconds, interval=_SEARCH_INTERVAL)
-        except WaitTimeout:
-            if not trail.visited:
-                return server.result("taken", why_unseen)
-        return server.result("stuck", f"{format_wait(seconds)} after it was accepted, last seen on {trail.visited[-1]}")
-
-    def _wait_for_queue(
-        self, server: MailServer, before: Collection[str] | None, marker: str, seconds: float
-    ) -> MailTest:
-        """Wait until everything has left the queue that arrived there together with the test message."""
-        arrived: set[str] | None = None
-        queued: set[str] | None = set()
-
-        def is_queue_empty() -> bool | None:
-            nonlocal arrived, queued
-            queued = self._queue_files(server)
-            if queued is None or before is None:
-                return False
-            arrived = queued - set(before) if arrived is None else arrived & queued
-            return None if arrived else True
-
-        try:
-            has_left = self.session.wait(
-                is_queue_empty,
-                what=f"the test message to leave the queue of {server.name}",
-                timeout=seconds,
-                interval=min(_INTERVAL, self.session.poll_interval),
-            )
-        except WaitTimeout:
-            # The remaining messages can be other ones, whose next server is down.
-            has_left = not any(self._is_test_message(path, marker) for path in sorted(arrived or ())[:_MAX_FILES_READ])
-            if not has_left:
-                return server.result("stuck", f"{format_wait(seconds)} after it was accepted", len(queued or ()))
-        if not has_left:
-            return server.result("taken", "its queue could not be read")
-        return server.result("through", waiting=len(queued or ()))
-
-    def _queue_files(self, server: MailServer) -> set[str] | None:
-        """Return the files in a server's queue, or None if no folder is known or one of them cannot be read."""
-        files: set[str] = set()
-        for folder in server.queues:
-            names = self._file_names(folder)
-            if names is None:
-                return None
-            files |= {rf"{folder}\{name}" for name in names}
-        return files if server.queues else None
-
-    def _file_names(self, folder: str) -> list[str] | None:
-        """Return the names of the files in a folder, or None if there is none or it cannot be read."""
-        try:
-            return self.session.file_names(folder) if folder else None
-        except _FILE_ERRORS:
-            return None
-
-    def _is_test_message(self, path: str, marker: str) -> bool:
-        """Return whether a file is the test message. One that cannot be read may be."""
-        try:
-            return marker in (self.session.read_text(path) or "")
-        except _FILE_ERRORS:
-            return True
+def _tracking_is_off(computers: Sequence[str]) -> str:
+    return (
+        f"message tracking is off on {summarise_names(computers)}, and Set-TransportService -MessageTrackingLogEnabled"
+        " turns it on"
+    )

@@ -11,9 +11,10 @@ Up to Exchange 2003, the queue is a folder with a file for each message:
   that service the server has no SMTP.
 """
 
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 
+from ..cmdlets.result_fields import Answer
 from ..cmdlets.shell import ExchangeShell
 from ..exchange.catalogue import modern_exchange
 from ..exchange.servers import health_mailbox
@@ -24,15 +25,18 @@ from ..hosts.computer import computer_name
 from ..hosts.errors import HostError
 from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
+from ..wording.servers import short
 
 _INTERNET_MAIL = "MSExchangeIMC"
 _DIRECTORY_55 = "MSExchangeDS"
 _TRANSPORT = "MSExchangeTransport"
+_FRONT_END = "MSExchangeFrontEndTransport"
 _STORE = "MSExchangeIS"
 _INTERNET_MAIL_KEY = rf"HKLM\SYSTEM\CurrentControlSet\Services\{_INTERNET_MAIL}\Parameters"
 _QUEUE = r"Mailroot\vsi 1\Queue"
 _PICKUP = r"TransportRoles\Pickup"
-"""Since Exchange 2013, below the program's folder [V, Microsoft's "Pickup directory and Replay directory"]."""
+"""Since Exchange 2013, the default below the program's folder [V, "Pickup directory and Replay directory"]."""
+_PICKUP_IS_OFF = "its Pickup folder is turned off, and Set-TransportService -PickupDirectoryPath turns it on"
 
 
 @dataclass(frozen=True)
@@ -45,16 +49,32 @@ class MailServer:
     """The folders of its queue, up to Exchange 2003."""
     pickup: str = ""
     """Its Pickup folder."""
+    why_no_pickup: str = "its Pickup folder was not found"
     mailbox: str = ""
     """The address of a mailbox that Exchange keeps for itself."""
-    mailbox_server: str = ""
-    """Since Exchange 2013: the server that delivers to that mailbox, and logs the delivery."""
     why_no_mailbox: str = "no system mailbox is known"
     why_no_mail: str = ""
     """Why it takes no mail at all."""
     has_tracking_logs: bool = False
+    """True since Exchange 2013. Only then the following fields are used."""
+    computer: str = ""
+    mailbox_server: str = ""
+    """The computer on which the mailbox's database is mounted. It delivers the message, and logs that."""
+    spare_mailbox: str = ""
+    """Another one in that database."""
+    keeps_logs: Mapping[str, bool] = field(default_factory=dict)
+    """The computers whose logs the shell can search, and whether they keep any. Empty until it has been asked."""
     has_no_database: bool = False
-    """Since Exchange 2013: its messages go to another server, which may be in its own update."""
+    """Its messages go to another server, which may be in its own update."""
+    is_edge: bool = False
+    in_dag: bool = False
+    port_may_bypass: bool = False
+    """It has a queue, but its front end may pass a message from port 25 to that of another server."""
+
+    @property
+    def delivers_itself(self) -> bool:
+        """True if the mailbox is in a database that is active on this server."""
+        return bool(self.mailbox_server) and self.mailbox_server == self.computer
 
     def result(self, result: str, why: str = "", waiting: int | None = None) -> MailTest:
         """Return a test of this server."""
@@ -66,18 +86,21 @@ def read_mail_servers(
     address: str,
     directory: Mapping[str, DirectoryServer],
     queues: Mapping[str, Sequence[str]] | None = None,
+    is_in_inventory: Callable[[str], bool] = lambda name: False,
 ) -> list[MailServer]:
     """Return the servers on a host: the host itself, or the virtual servers that are online on it.
 
     ``address``: that of the host. ``directory``: the servers in Active Directory. ``queues``: server's name in capitals
-    -> the folders of its queues, in place of those in the directory.
+    -> the folders of its queues, in place of those in the directory. ``is_in_inventory``: by such a name.
     """
     answers = session.ask(
         values=[modern_exchange.SETUP_KEY, SETUP_KEY, _INTERNET_MAIL_KEY],
-        services=[_TRANSPORT, _STORE, CLUSTER_SERVICE, _INTERNET_MAIL, _DIRECTORY_55],
+        services=[_TRANSPORT, _FRONT_END, _STORE, CLUSTER_SERVICE, _INTERNET_MAIL, _DIRECTORY_55],
     )
+    cluster = answers.services.get(CLUSTER_SERVICE)
+    is_node = cluster is not None and cluster.start_type != "disabled"
     if folder := modern_exchange.installation_folder(answers.registry.key(modern_exchange.SETUP_KEY)):
-        return [_modern_server(session.host, address, folder, answers.services)]
+        return [_modern_server(session.host, address, folder, answers.services, in_dag=is_node)]
 
     is_exchange_55 = _DIRECTORY_55 in answers.services
     root = answers.registry.key(_INTERNET_MAIL_KEY).value("RootDir")
@@ -92,53 +115,92 @@ def read_mail_servers(
             reason = "its System Attendant was not read from Active Directory"
             return MailServer(name, address, given_queues or usual_queues, why_no_mailbox=reason)
         folders = given_queues or entry.get("queues") or usual_queues
-        return MailServer(name, address, folders, entry.get("pickup", ""), _system_attendant(entry, directory))
+        mailbox = _system_attendant(entry, directory, is_in_inventory)
+        return MailServer(name, address, folders, entry.get("pickup", ""), mailbox=mailbox)
 
-    cluster = answers.services.get(CLUSTER_SERVICE)
     legacy = legacy_for_host(session)
-    if legacy and cluster is not None and cluster.start_type != "disabled":
+    if legacy and cluster and is_node:
         return [describe(*virtual_server) for virtual_server in legacy.virtual_servers_on_node(session, cluster.state)]
     programs = answers.registry.key(SETUP_KEY).value("Services")
     return [describe(session.host, address, computer_name(session), [rf"{programs}\{_QUEUE}"] if programs else [])]
 
 
-def _system_attendant(server: DirectoryServer, directory: Mapping[str, DirectoryServer]) -> str:
-    """Return the address of a server's System Attendant. A front-end, whose store is often off, gets a back-end's."""
+def _system_attendant(
+    server: DirectoryServer, directory: Mapping[str, DirectoryServer], is_in_inventory: Callable[[str], bool]
+) -> str:
+    """Return the address of a server's System Attendant. A front-end, whose store is often off, gets a back-end's.
+
+    The directory also lists back-ends that were switched off for good, so one of the inventory is preferred.
+    """
     if not server["front_end"]:
         return server.get("attendant", "")
-    back_ends = [
-        other
-        for other in directory.values()
-        if not other["front_end"] and other["organization"] == server["organization"] and other.get("queues")
-    ]
-    return min((other["attendant"] for other in back_ends if "attendant" in other), default="")
+    attendants = {
+        name: other["attendant"]
+        for name, other in directory.items()
+        if not other["front_end"] and other["organization"] == server["organization"]
+        if other.get("queues") and "attendant" in other
+    }
+    preferred = [address for name, address in attendants.items() if is_in_inventory(name)]
+    return min(preferred or attendants.values(), default="")
 
 
-def _modern_server(name: str, address: str, folder: str, services: Collection[str]) -> MailServer:
+def _modern_server(name: str, address: str, folder: str, services: Collection[str], *, in_dag: bool) -> MailServer:
+    has_queue = _TRANSPORT in services
     return MailServer(
         name,
         address,
-        pickup=rf"{folder}\{_PICKUP}" if _TRANSPORT in services else "",
+        pickup=rf"{folder}\{_PICKUP}" if has_queue else "",
         why_no_mailbox="no Mailbox server can be asked for a health mailbox",
         has_tracking_logs=True,
         has_no_database=_STORE not in services,
+        is_edge=has_queue and _STORE not in services,
+        in_dag=in_dag,
+        port_may_bypass=has_queue and _FRONT_END in services,
     )
 
 
 def with_health_mailbox(session: Session, server: MailServer, shell: ExchangeShell | None) -> MailServer:
-    """Return a server of Exchange 2013 or later with a mailbox, if possible in a database of its own."""
+    """Return a server of Exchange 2013 or later with a mailbox, and with the transport settings that lead to it."""
     if shell is None or not server.has_tracking_logs:
         return server
-    name = computer_name(session)
+    server = replace(server, computer=short(computer_name(session)))
+
+    def preference(database: Answer) -> tuple[bool, bool]:
+        """First those whose delivery a log shows, and among them those that this server delivers to."""
+        owner = short(database.value("Server"))
+        return not server.keeps_logs.get(owner), owner != server.computer
+
     try:
-        own_databases = [] if server.has_no_database else health_mailbox.databases_of(shell, name)
+        server = _with_transport_settings(server, shell)
+        own_databases = [] if server.has_no_database else health_mailbox.databases_of(shell, server.computer)
         server = replace(server, has_no_database=not own_databases)
-        mailbox = health_mailbox.find_health_mailbox(shell, own_databases or health_mailbox.all_databases(shell))
+        databases = sorted(own_databases, key=preference) or health_mailbox.all_databases(shell)
+        mailbox = health_mailbox.find_health_mailbox(shell, databases)
     except HostError as error:
         return replace(server, why_no_mailbox=f"no health mailbox can be read: {error.message}")
     return replace(
         server,
         mailbox=mailbox.address,
         mailbox_server=mailbox.server,
+        spare_mailbox=mailbox.spare_address,
         why_no_mailbox="no mounted database has a health mailbox",
     )
+
+
+def _with_transport_settings(server: MailServer, shell: ExchangeShell) -> MailServer:
+    """Return a server with its Pickup folder, and with those who keep tracking logs. Raises HostError.
+
+    Sites move the folder, and the CIS benchmark turns it off with null [V, Set-TransportService; rule 2.2.1].
+    """
+    services = {short(service["Name"]): service for service in shell.read("Get-TransportService")}
+    if server.is_edge:
+        # It keeps its settings and its logs to itself [V, Microsoft's "Edge Subscriptions"; for the logs of 2007].
+        services.pop(server.computer, None)
+    keeps_logs = {name: service.value("MessageTrackingLogEnabled", True) for name, service in services.items()}
+    server = replace(server, keeps_logs=keeps_logs)
+
+    own = services.get(server.computer)
+    if own is None or "PickupDirectoryPath" not in own:
+        return server
+    folder = own.value("PickupDirectoryPath", "").rstrip("\\")
+    return replace(server, pickup=folder) if folder else replace(server, pickup="", why_no_pickup=_PICKUP_IS_OFF)

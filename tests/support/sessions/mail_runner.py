@@ -23,4 +23,10 @@ def on(lab: Lab, name: str, *, check: bool = False, **arguments: Any) -> dict[st
         action = make(
             mail_test.ActionModule, {"recipient": RECIPIENT, "port": lab.smtp_port, **arguments}, session, check=check
         )
-        return action.run(task_vars={"inventory_hostname": name})
+        hosts = list(lab.world.hosts)
+        variables = {
+            "inventory_hostname": name,
+            "ansible_play_hosts_all": hosts,
+            "hostvars": {host: {} for host in hosts},
+        }
+        return action.run(task_vars=variables)

@@ -44,7 +44,7 @@ def test_a_message_delivered_on_another_server_counts_as_delivered(lab: Lab) -> 
 
 def test_a_message_still_in_transit_counts_as_stuck(lab: Lab) -> None:
     lab.world.faults = Faults(lab.world)
-    lab.world.faults.load([{"host": "ex1", "on": "mail", "do": "stay"}])
+    lab.world.faults.load([{"host": "ex1", "on": "mail", "do": "stay", "times": 2}])
     assert through(lab, "ex1", timeout=30) == {"result": "stuck", "why": "30 s after it was accepted, last seen on EX1"}
 
 
@@ -85,5 +85,5 @@ def test_a_message_is_delivered_once_its_database_is_mounted_again(lab: Lab, mon
                 organization.databases[0].mounted = True
 
     monkeypatch.setattr(organization, "tracking", MountsAfterDeferral())
-    assert through(lab, "ex1")["result"] == "delivered"
+    assert through(lab, "ex1", timeout=700)["result"] == "delivered"
     assert [found.event for found in organization.tracking] == ["RECEIVE", "DEFER", "SEND", "DELIVER"]

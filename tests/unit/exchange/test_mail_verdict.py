@@ -39,6 +39,11 @@ def by_way(results: str) -> dict[str, str]:
         ("delivered delivered", "through through", "through"),
         ("delivered refused", "delivered refused", "delivered"),
         ("stuck delivered", "stuck delivered", "delivered"),
+        ("delivered delivered", "delivered blocked", "refused"),
+        ("delivered delivered", "delivered bypassed", "delivered"),
+        ("untested delivered", "untested bypassed", "untested"),
+        ("untested bypassed", "untested delivered", "delivered"),
+        ("untested bypassed", "untested refused", "refused"),
         ("taken taken", "taken taken", "taken"),
         ("taken taken", "taken delivered", "delivered"),
         ("taken taken", "taken refused", "refused"),
@@ -46,7 +51,7 @@ def by_way(results: str) -> dict[str, str]:
 )
 def test_each_way_that_has_worked_must_prove_as_much(before: str, after: str, verdict: str) -> None:
     results = by_way(after)
-    test = repeat_working_ways(working_ways(by_way(before)), lambda way, _: sent(results[way]), lambda: False)
+    test = repeat_working_ways(working_ways(by_way(before)), lambda way, _: sent(results[way]), lambda *_: False)
     assert test["result"] == verdict
 
 
@@ -54,6 +59,8 @@ def test_each_way_that_has_worked_must_prove_as_much(before: str, after: str, ve
     ("results", "lenient", "strict"),
     [
         ("stuck through", "through", "through"),
+        ("stuck bypassed", "untested", "stuck"),
+        ("untested bypassed", "untested", "untested"),
         ("stuck refused", "untested", "stuck"),
         ("untested rejected", "untested", "refused"),
         ("untested untested", "untested", "untested"),

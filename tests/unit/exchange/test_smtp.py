@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Timeouts for each reply to a test message, after which the message is given up and sent again."""
 
+from email import message_from_string
+from email.utils import getaddresses
 from io import BytesIO
 from typing import Any
 
@@ -13,6 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
     MessageRefused,
     RecipientRejected,
     message,
+    pickup_file,
     submit_message,
 )
 
@@ -88,3 +91,22 @@ def test_only_a_permanent_reply_to_rcpt_rejects_the_address(
     with pytest.raises(MessageRefused) as refused:
         submit_message("192.0.2.9", 25, "a@contoso.example", None)
     assert isinstance(refused.value, RecipientRejected) == is_rejected
+
+
+def test_a_message_from_outside_has_no_sender_in_its_envelope(monkeypatch: pytest.MonkeyPatch) -> None:
+    line = Line()
+    monkeypatch.setattr(smtp, "connect", lambda *address: line)
+    mail = message("a@contoso.example", "ex1", "1", from_outside=True)
+    submit_message("192.0.2.9", 25, "a@contoso.example", mail, from_outside=True)
+    assert b"mail from:<>\r\n" in line.sent.lower()
+    assert b"From: mail-test@mailops-exchange.invalid\r\n" in line.sent
+
+
+@pytest.mark.parametrize("from_outside", [False, True])
+def test_a_pickup_file_bounces_to_its_recipient(from_outside: bool) -> None:
+    """Exchange takes the envelope's sender from From, or from Sender if From has several addresses."""
+    lines = pickup_file(message("a@contoso.example", "ex1", "1", from_outside=from_outside))
+    file = message_from_string("\n".join(lines))
+    authors = [address for _name, address in getaddresses([file["From"]])]
+    assert (authors[0] if len(authors) == 1 else file["Sender"]) == "a@contoso.example"
+    assert ("contoso" in file["From"]) != from_outside

@@ -12,14 +12,17 @@ from typing import NamedTuple
 
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
+from ...wording.servers import short
 
 
 class HealthMailbox(NamedTuple):
-    """A health mailbox. Both texts are empty if there is none."""
+    """A health mailbox. The texts are empty if there is none."""
 
     address: str = ""
     server: str = ""
     """The server on which its database is mounted."""
+    spare_address: str = ""
+    """That of another one in the same database."""
 
 
 def databases_of(shell: ExchangeShell, server: str) -> list[Answer]:
@@ -40,6 +43,6 @@ def find_health_mailbox(shell: ExchangeShell, databases: Iterable[Answer]) -> He
             # Without IgnoreDefaultScope, only the mailboxes in the account's own domain are found [V, Get-Mailbox].
             mailboxes = shell.read("Get-Mailbox", Monitoring=True, Database=database["Name"], IgnoreDefaultScope=True)
             if mailboxes:
-                address = min(mailbox["PrimarySmtpAddress"] for mailbox in mailboxes)
-                return HealthMailbox(address, database.value("Server", ""))
+                first, *others = sorted(mailbox["PrimarySmtpAddress"] for mailbox in mailboxes)
+                return HealthMailbox(first, short(database.value("Server")), *others[:1])
     return HealthMailbox()

@@ -15,6 +15,7 @@ _RESULT_TEXTS = {
     "through": "a test message was accepted and has left the queue",
     "taken": "a test message was accepted",
     "returned": "a test message was accepted, but not delivered",
+    "blocked": "a rule of the site has blocked the test message",
     "refused": "no test message was accepted",
     "rejected": "the test address is rejected",
     "stuck": "a test message is stuck in the queue",
@@ -25,34 +26,38 @@ _RESULT_TEXTS = {
 }
 OBSTACLE_REMEDY = (
     "A run goes on without that test. It needs a mailbox, such as one in mailops_exchange_mail_test, and the server's"
-    " Pickup folder or its SMTP port (mailops_exchange_mail_port)."
+    " Pickup folder or, outside a DAG, its SMTP port (mailops_exchange_mail_port)."
 )
 ADDRESS_REMEDY = "Correct mailops_exchange_mail_test, or remove it: the test then uses a system mailbox."
-_IF_WORSE = {"taken": "lost", "untested": "lost", "rejected": "refused"}
+_IF_WORSE = {"taken": "lost", "untested": "lost", "rejected": "refused", "blocked": "refused"}
 """What a result is called on a way that has proven more before the update."""
 
 
-def repeat_working_ways(expected: Mapping[str, Proof], send: Send, is_untraceable: Callable[[], bool]) -> MailTest:
+def repeat_working_ways(
+    expected: Mapping[str, Proof], send: Send, is_excused: Callable[[str, MailTest], bool]
+) -> MailTest:
     """Return the first test that proves less than before the update, or else the one that proves most.
 
-    ``is_untraceable``: whether no log can show a delivery. Then it is enough that a message is accepted.
+    ``is_excused``: whether a way may prove less, for a reason that lies elsewhere than in the update.
     """
     tests = []
     for way, proven in expected.items():
         test = send(way, proven)
-        if proof(test["result"]) < proven and not (test["result"] == "taken" and is_untraceable()):
+        if proof(test["result"]) < proven and not is_excused(way, test):
             return {**test, "result": _IF_WORSE.get(test["result"], test["result"])}
         tests.append(test)
     return best_or_untested(tests)
 
 
 def best_or_untested(tests: Sequence[MailTest]) -> MailTest:
-    """Return the test that proves most. If none proves anything, return ``untested`` with all reasons."""
-    best = max(tests, key=lambda test: proof(test["result"]))
-    if proof(best["result"]):
-        return best
-    reasons = [test["why"] if test["result"] == "untested" else describe_result(test) for test in tests]
-    return {**best, "result": "untested", "why": "; ".join(dict.fromkeys(reasons)), "waiting": None}
+    """Return the test that proves most about the server itself, or else ``untested`` with all reasons."""
+    own_tests = [test for test in tests if proof(test["result"]) and test["result"] != "bypassed"]
+    if own_tests:
+        return max(own_tests, key=lambda test: proof(test["result"]))
+    reasons = [test["why"] if test["result"] in ("untested", "bypassed") else describe_result(test) for test in tests]
+    why = join_reasons(reasons)
+    first = tests[0]
+    return {"server": first["server"], "address": first["address"], "result": "untested", "why": why, "waiting": None}
 
 
 def best_or_failure(tests: Sequence[MailTest]) -> MailTest:
@@ -62,6 +67,11 @@ def best_or_failure(tests: Sequence[MailTest]) -> MailTest:
     if failure is None or proof(best["result"]):
         return best
     return {**failure, "result": _IF_WORSE.get(failure["result"], failure["result"])}
+
+
+def join_reasons(reasons: Iterable[str]) -> str:
+    """Return the reasons of several ways as one, in which each part is said once."""
+    return "; ".join(dict.fromkeys(part for reason in reasons for part in reason.split("; ")))
 
 
 def has_failed(test: MailTest) -> bool:

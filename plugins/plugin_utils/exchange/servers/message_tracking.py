@@ -8,18 +8,18 @@ the mailbox's database logs its delivery, so the message is followed from server
 Microsoft's "Message tracking"].
 """
 
-from collections.abc import Sequence
-from contextlib import suppress
+import re
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
-from ...hosts.errors import HostError
 from ...wording.servers import short
 
 DELIVERED = "delivered"
 RETURNED = "returned"
+BLOCKED = "blocked"
 HANDED_ON = "through"
 _DELIVERY_EVENTS = ("DELIVER", "DUPLICATEDELIVER")
 _FAILURE_EVENTS = ("FAIL", "BADMAIL", "DROP", "POISONMESSAGE")
@@ -29,6 +29,10 @@ _SENT_EXTERNALLY = "SENDEXTERNAL"
 Exchange 2016. The table of events lacks it [V, Microsoft's article on addresses in place of display names]."""
 _SHADOW = "HA"
 """Prefix of events from a server that keeps a copy in case another one fails."""
+_NEXT_HOP = re.compile(r"\{FQDN=([^{}]+)\}")
+"""A status reads {LED=...};{MSG=};{FQDN=...} [V, published logs]. That this names the server that has replied: [R]."""
+_AGENT = "AGENT"
+"""Source of what transport rules and filters do [V, Microsoft's "A Note on Defer and Fail Event IDs"]."""
 
 
 @dataclass
@@ -37,79 +41,67 @@ class Trail:
 
     shell: ExchangeShell
     message: str
-    likely_servers: Sequence[str]
-    """The server that has accepted it, and the one that will probably deliver it."""
+    keeps_logs: Mapping[str, bool]
+    """Each transport server, and whether it tracks messages."""
     visited: list[str] = field(default_factory=list)
     """Servers that have had the message."""
-    _keeps_logs: dict[str, bool] = field(default_factory=dict)
-    """Each transport server, and whether it tracks messages."""
+    queued_on: set[str] = field(default_factory=set)
+    """Those of them whose Transport service has had it. Another one has only delivered it."""
+    deferral: str = ""
+    """Why the next server has not taken it."""
 
-    def final_result(self) -> tuple[str, str] | None:
-        """Return the result and its reason or place, or None while the message is in transit. Raises HostError.
+    @property
+    def deferred_by(self) -> str:
+        """The transport server that the deferral names, or an empty text."""
+        named = _NEXT_HOP.search(self.deferral)
+        return short(named[1]) if named and short(named[1]) in self.keeps_logs else ""
 
-        ``through``: the message has left the organisation, or a server without message tracking has taken it.
+    def final_result(self, candidates: Iterable[str]) -> tuple[str, str] | None:
+        """Return the result and its reason or place, or None while the message is in transit.
+
+        ``candidates``: the servers to search until one of them has had the message. ``through``: the message has left
+        the organisation, or a server without message tracking has taken it. Raises HostError if no log can be read.
         """
-        servers_to_ask = list(self.visited) or self._servers_to_search()
+        servers_to_ask = list(self.visited) or [name for name in dict.fromkeys(candidates) if self.keeps_logs.get(name)]
         asked_servers: set[str] = set()
+        errors = []
         while servers_to_ask:
             name = servers_to_ask.pop(0)
             asked_servers.add(name)
-            rows = self._read_log(name)
+            try:
+                rows = self._read_log(name)
+            except CmdletFailed as error:
+                errors.append(error)
+                continue
 
             if rows and name not in self.visited:
                 # The other servers need not be asked once one of them has had the message.
                 if not self.visited:
                     servers_to_ask = []
                 self.visited.append(name)
+            if _events(rows, "RECEIVE"):
+                self.queued_on.add(name)
+            if deferrals := [row for row in _events(rows, "DEFER") if not _is_by_agent(row)]:
+                self.deferral = _status(deferrals[-1])
 
             if final := _final_result(rows):
                 return final
-            if external_sends := [row for row in rows if row["EventId"].upper() == _SENT_EXTERNALLY]:
-                return (
-                    HANDED_ON,
-                    f"handed to {short(external_sends[0].value('ServerHostname')) or 'a server elsewhere'}",
-                )
-
-            next_hops = [short(row.value("ServerHostname")) for row in rows if row["EventId"].upper() == _SENT]
-            for target in filter(None, next_hops):
-                if target not in self._keeps_logs:
+            for target in filter(None, (short(row.value("ServerHostname")) for row in _events(rows, _SENT))):
+                if target not in self.keeps_logs:
                     return HANDED_ON, f"handed to {target}"
-                if not self._keeps_logs[target]:
+                if not self.keeps_logs[target]:
                     return HANDED_ON, f"handed to {target}, whose message tracking is off"
                 if target not in asked_servers:
                     servers_to_ask.insert(0, target)
+
+        if errors and len(errors) == len(asked_servers):
+            raise errors[0]
         return None
 
-    def _servers_to_search(self) -> list[str]:
-        """Return the likely servers, and from the second search on all others, whose number grows with the estate."""
-        others = list(self._keeps_logs)
-        if not self._keeps_logs:
-            self._keeps_logs = _read_tracking(self.shell)
-        candidates = dict.fromkeys([*map(short, self.likely_servers), *others])
-        return [name for name in candidates if name in self._keeps_logs]
-
     def _read_log(self, server: str) -> list[Answer]:
-        """Return what a server has done with the message, or [] if it does not respond."""
-        with suppress(CmdletFailed):
-            rows = self.shell.read("Get-MessageTrackingLog", Server=server, MessageId=self.message)
-            return [row for row in rows if not row["EventId"].upper().startswith(_SHADOW)]
-        return []
-
-
-def _read_tracking(shell: ExchangeShell) -> dict[str, bool]:
-    """Return for each transport server whether it keeps tracking logs, as it does by default. Raises HostError.
-
-    An administrator can turn that off for one server [V, Microsoft's "How to Configure Message Tracking"].
-    """
-    services = shell.read("Get-TransportService")
-    return {short(service["Name"]): service.value("MessageTrackingLogEnabled", True) for service in services}
-
-
-def is_tracking_off(shell: ExchangeShell, server: str) -> bool:
-    """Return whether a server is known to keep no tracking logs."""
-    with suppress(HostError):
-        return not _read_tracking(shell).get(short(server), True)
-    return False
+        """Return what a server has done with the message."""
+        rows = self.shell.read("Get-MessageTrackingLog", Server=server, MessageId=self.message)
+        return [row for row in rows if not row["EventId"].upper().startswith(_SHADOW)]
 
 
 def try_search(shell: ExchangeShell, server: str) -> None:
@@ -118,12 +110,23 @@ def try_search(shell: ExchangeShell, server: str) -> None:
 
 
 def _final_result(rows: Sequence[Answer]) -> tuple[str, str] | None:
-    events = {row["EventId"].upper(): row for row in rows}
-    if any(name in events for name in _DELIVERY_EVENTS):
+    if _events(rows, *_DELIVERY_EVENTS):
         return DELIVERED, ""
-    for name in _FAILURE_EVENTS:
-        if name in events:
-            row = events[name]
-            recipient_status = ", ".join(map(str, row.value("RecipientStatus", [])))
-            return RETURNED, recipient_status or row.value("SourceContext") or name
+    if failures := _events(rows, *_FAILURE_EVENTS):
+        return BLOCKED if _is_by_agent(failures[0]) else RETURNED, _status(failures[0])
+    if sends := _events(rows, _SENT_EXTERNALLY):
+        return HANDED_ON, f"handed to {short(sends[0].value('ServerHostname')) or 'a server elsewhere'}"
     return None
+
+
+def _events(rows: Sequence[Answer], *names: str) -> list[Answer]:
+    return [row for row in rows if row["EventId"].upper() in names]
+
+
+def _is_by_agent(row: Answer) -> bool:
+    return bool(row.value("Source", "").upper() == _AGENT)
+
+
+def _status(row: Answer) -> str:
+    recipient_status = ", ".join(map(str, row.value("RecipientStatus", [])))
+    return str(recipient_status or row.value("SourceContext") or row["EventId"])
