@@ -159,7 +159,7 @@ def hide_quoted(text: str) -> str:
 
 def hide_secrets(output: str) -> str:
     """Hide what errors quote, and the value of each secret's variable."""
-    secret = r"""(?i)((?:password|passwd|passphrase|_pass|secret|token)["']?[ \t]*[:=]).+"""
+    secret = r"""(?i)((?:password|passwd|passphrase|_pass|product_key|secret|token)["']?[ \t]*[:=]).+"""
     return re.sub(secret, r"\1 ********", hide_quoted(output))
 
 
