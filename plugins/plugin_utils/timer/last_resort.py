@@ -27,9 +27,8 @@ from typing import Any
 
 _PR_SET_CHILD_SUBREAPER = 36
 _QUOTED = (
-    # The lines around a mistake, since ansible-core 2.19 and before it
+    # The lines around a mistake
     r"(?m)(^ *Origin: .*)$(?:\n *)?(?:\n *(?:\d+(?: .*)?|\^.*)$)+",
-    r"(?s)(offending\s+line\s+appears\s+to\s+be:).*?(?:\^\s+here|\Z)",
     # A value that begins with ! or * or &
     r"(constructor\s+for\s+the\s+tag|undefined\s+(?:alias|tag\s+handle)|duplicate\s+anchor)\s+['\"]\S*",
     # Ansible also tries to read a broken inventory as INI.
