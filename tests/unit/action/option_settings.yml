@@ -118,6 +118,16 @@ health_recheck:
   - databases_failure <- databases_failure
   - web_failure <- web_failure
   - web_port <- web_port
+health_trial:
+  - catalogue <- catalogue
+  - cmdlets <- cmdlets
+  - components_failure <- components_failure
+  - copies_failure <- copies_failure
+  - databases_failure <- databases_failure
+  - events_failure <- events_failure
+  - health_failure <- health_failure
+  - web_failure <- web_failure
+  - web_port <- web_port
 host_info:
   - catalogue <- catalogue
   - copy_medium <- copy_medium
