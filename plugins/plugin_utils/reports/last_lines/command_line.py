@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from pathlib import PurePath
 
-from ...wording.advice import CONFIRM, DIGEST_VARIABLES, PLAN, READY, REINSTALL, SAME, VERIFY
+from ...wording.advice import CONFIRM, DIGEST_VARIABLES, ENDED_WINDOW, PLAN, READY, REINSTALL, SAME, VERIFY
 from ...wording.commands import quote_word
 from ..next_step import NextStep
 from .extra_vars import split_variables, take_variables
@@ -91,7 +91,8 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
 
 def repeats_mistake(step: NextStep, typed: Sequence[str], problems: Sequence[str]) -> bool:
     """Return whether a rerun would keep an option of the typed command that is the subject of a problem."""
-    if step.playbook != SAME:
+    # A command that only finishes an interrupted update is right in spite of the mistake.
+    if step.playbook != SAME or step.variables.keys() >= ENDED_WINDOW.keys():
         return False
     kept = list(_without_options(typed, () if step.limit is None else _LIMIT, step.variables))
     return any(re.match(subject, problem) for subject in _as_subjects(kept) for problem in problems)

@@ -32,11 +32,13 @@ def without_secrets(argument: str) -> tuple[str, list[str]]:
     shown: list[Variable] = []
     hidden: list[str] = []
     is_shown = False
+    follows_setting = False
     for variable in split_variables(argument):
-        # A word without a name continues the value before it.
+        # A word without a name continues the value before it. After a setting, it is a mistake that nothing quotes.
         if variable.name:
             is_shown = _is_own(variable.name) and not _has_secret(variable)
-        if is_shown:
+            follows_setting = setting_of(variable.name) is not None
+        if is_shown and (variable.name or not follows_setting):
             shown.append(variable)
         else:
             hidden.append(variable.name if variable.name.isidentifier() else "")
