@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # control_node.sh [FOLDER] [legacy]: install or upgrade everything that the playbooks need on the control node. It creates
-# FOLDER/venv with the preferred Python, whatever `python3` is, and installs this checkout or unpacked tarball as the user's
+# FOLDER/venv with Python 3.15, whatever `python3` is, and installs this checkout or unpacked tarball as the user's
 # collection. With an empty FOLDER, it upgrades the account's installations, which all use that one collection.
 # legacy: also what Exchange 5.5, 2000 and 2003 need. Later calls keep it up to date.
 #
@@ -18,6 +18,8 @@ collection=$HOME/.ansible/collections/ansible_collections/mailops/exchange
 staging=$HOME/.ansible/mailops.exchange/being-installed
 # The name of a new environment until it replaces venv.
 NEW=venv-being-installed
+# By folder: what the site had added to an environment that is replaced.
+declare -A added_libraries
 # The path of make leads to this checkout itself.
 unset ANSIBLE_COLLECTIONS_PATH
 
@@ -29,22 +31,22 @@ stop() { say "$@" && exit 1; }
 has_working_environment() { (cd / && LC_ALL=C.UTF-8 "$1/venv/bin/ansible-config" --version </dev/null >/dev/null 2>&1); }
 has_kerberos() { "$1/bin/python" -c 'import gssapi, krb5' 2>/dev/null; }
 
-# Print the Python for a folder: the one that PYTHON names, that of its environment, or the preferred one.
+# Print the Python of a folder's environment, or fail if that is not usable.
+own_python() { PYTHON=$1/venv/bin/python scripts/install.sh python 2>/dev/null; }
+
+# Print the Python for a folder: the one that PYTHON names, that of its environment, or else any usable one.
 python_for() {
-  if [ -z "${PYTHON:-}" ] && PYTHON=$1/venv/bin/python scripts/install.sh python 2>/dev/null; then return; fi
+  if [ -z "${PYTHON:-}" ] && own_python "$1"; then return; fi
   scripts/install.sh python
 }
 
 can_keep_environment() { # FOLDER PYTHON
-  local own
-  own=$(PYTHON=$1/venv/bin/python scripts/install.sh python 2>/dev/null) && [ "$own" -ef "$2" ] && has_working_environment "$1"
+  [ "$(own_python "$1")" -ef "$2" ] && has_working_environment "$1"
 }
 
 wants_kerberos() {
   if [ -n "${KERBEROS:-}" ]; then [ "$KERBEROS" != no ]; else [ ! -e "$1/venv/without-kerberos" ]; fi
 }
-
-conda=$(command -v micromamba || command -v mamba || command -v conda || true)
 
 require_compiler() { # PYTHON
   local lacking
@@ -56,8 +58,6 @@ print("Install gcc and the headers of Python and Kerberos" if said is None else 
   [ -z "$lacking" ] || stop "The libraries for Kerberos are missing. The cmdlets of Exchange 2013 and later need them. Choose one:
   $lacking
     Then run make install again. It compiles the libraries, which takes some minutes.
-  Install micromamba (https://mamba.readthedocs.io)
-    Then run make install again. It gets compiled libraries from conda-forge.
   make install KERBEROS=no
     For Exchange 2003 and earlier, or if Exchange's remote shell accepts another logon."
 }
@@ -80,35 +80,28 @@ check_folder() {
     stop "$1/venv exists, and is not a virtual environment. Choose another folder (FOLDER=...)."
   fi
   refuse_during_run "$1"
-  if wants_kerberos "$1" && [ -z "$conda" ] && ! has_kerberos "$1/venv"; then require_compiler "$python"; fi
+  wants_kerberos "$1" || return 0
+  # What was compiled for another Python does not count.
+  { can_keep_environment "$1" "$python" && has_kerberos "$1/venv"; } || require_compiler "$python"
+}
+
+# All installations of the account use the one collection, which an older Python cannot run.
+refuse_to_break_others() {
+  local other
+  while IFS= read -r other; do
+    if [ ! "$other" -ef "$given_folder" ] && has_working_environment "$other" && ! own_python "$other" >/dev/null; then
+      stop "$other has an older Python, and would stop working with this release. Nothing was changed." \
+        "First upgrade all your installations: run make install without FOLDER."
+    fi
+  done < <(scripts/find_folders.sh "$list" 2>/dev/null)
 }
 
 # --- The new environment and collection ----------------------------------------------------------------------------
 
-# PyPI has the libraries for Kerberos only as sources. conda-forge has compiled ones. They come with a Python that is not used,
-# because they work with any Python of the same version. They contain their own path, so they stay outside of the environment.
-from_conda_forge() {
-  local version prefix path_file
-  version=$("$1/$NEW/bin/python" -c 'import sys; print("%d.%d" % sys.version_info[:2])')
-  prefix=$1/.kerberos-$version
-  path_file=$1/$NEW/lib/python$version/site-packages/kerberos.pth
-  echo "$prefix/lib/python$version/site-packages" >"$path_file"
-  ! has_kerberos "$1/$NEW" || return 0
-  say "Getting the libraries for Kerberos from conda-forge ..."
-  rm -rf "$prefix"
-  if ! "$conda" create --yes --quiet --prefix "$prefix" --channel conda-forge --override-channels \
-    "python=$version" python-gssapi pykrb5 >/dev/null; then
-    say "conda-forge does not have them for Python $version, or cannot be reached. They have to be compiled."
-    rm "$path_file" # Python 3.15 would warn of the missing folder at each start.
-    return 1
-  fi
-  has_kerberos "$1/$NEW"
-}
-
+# PyPI has the libraries for Kerberos only as sources.
 add_kerberos() { # FOLDER PYTHON
   rm -f "$1/$NEW/without-kerberos"
-  if has_kerberos "$1/$NEW" || { [ -n "$conda" ] && from_conda_forge "$1"; }; then return; fi
-  require_compiler "$2"
+  ! has_kerberos "$1/$NEW" || return 0
   say "Compiling the libraries for Kerberos. This takes a while, about two minutes, and prints nothing ..."
   PYTHON=$2 scripts/install.sh node "$1/$NEW" kerberos
 }
@@ -124,7 +117,6 @@ build_environment() {
     cp -a "$folder/venv/." "$folder/$NEW"
   else
     say "Setting up $folder/venv with $python ..."
-    [ ! -e "$folder/venv" ] || say "It replaces the old environment. If you had added libraries to that, install them again."
     PYTHON=$python scripts/install.sh node "$folder/$NEW"
     [ ! -e "$folder/venv/pip.conf" ] || cp -p "$folder/venv/pip.conf" "$folder/$NEW"
   fi
@@ -134,6 +126,7 @@ build_environment() {
     stop "The old environment has ansible.windows, and the new one would lack it."
   fi
   if wants_kerberos "$folder"; then add_kerberos "$folder" "$python"; else touch "$folder/$NEW/without-kerberos"; fi
+  added_libraries[$folder]=$("$folder/$NEW/bin/python" -I scripts/added_libraries.py "$folder/venv" "$folder/$NEW")
 }
 
 # Run a program of a folder's new environment with the new collection, and without the site's ansible.cfg and its vault.
@@ -205,6 +198,7 @@ else
   mapfile -t folders <<<"$found"
 fi
 for folder in "${folders[@]}"; do check_folder "$folder"; done
+[ -z "$given_folder" ] || refuse_to_break_others
 
 mkdir -p "${list%/*}" "${collection%/*}" "${folders[@]}"
 for index in "${!folders[@]}"; do folders[index]=$(cd "${folders[index]}" && pwd); done
@@ -238,6 +232,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_in
 print(CONFIGURATION_WITHOUT_INVENTORY, end="")
 ' >"$folder/ansible.cfg"
   printf 'Ready. Next:\n  cd %q && . venv/bin/activate\n' "$folder"
+  [ -z "${added_libraries[$folder]}" ] ||
+    printf 'The old environment had libraries that the new one lacks. If you still need them:\n  pip install %s\n' "${added_libraries[$folder]}"
 done
 if [ -n "$given_folder" ] && [ "$(scripts/find_folders.sh "$list" 2>/dev/null | wc -l)" -gt 1 ]; then
   say "Your other installations ($list) now have this collection, too. To upgrade their libraries, run make install without FOLDER."

@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The release check, and an hour of `make explore`.
+# The release check, an hour of `make explore`, and the sanity test that needs GitHub.
 name: Nightly
 
 "on":
@@ -23,7 +23,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [release-check, explore]
+        target: [release-check, explore, pylint]
     uses: ./.github/workflows/make.yml
     with:
       target: ${{ matrix.target }}

@@ -33,11 +33,11 @@ jobs:
       # The variables that WSL sees; /p translates a path.
       WSLENV: CONFORMANCE_PASSWORD:GITHUB_WORKSPACE/p:GITHUB_STEP_SUMMARY/p
     steps:
-      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
 
-      - uses: Vampire/setup-wsl@d1da7f2c0322a5ee4f24975344f67fc0f5baf364 # v7.0.0
+      - uses: Vampire/setup-wsl@4c48163d9f981914dd8caa0fc335fe19cca5bff4 # v7.2.0
         with:
           distribution: Ubuntu-24.04
           wsl-version: 1
@@ -73,6 +73,10 @@ jobs:
         run: |
           git config --global --add safe.directory '*'
           git clone --quiet "$GITHUB_WORKSPACE" ~/collection
+          # Ubuntu 24.04 has an older Python.
+          python3 -m venv ~/uv
+          ~/uv/bin/pip install --quiet --require-hashes -r ~/collection/requirements/uv.txt
+          ~/uv/bin/uv python install "$(cat ~/collection/.python-version)"
           cat >~/runner.yml <<END
           all:
             hosts:
@@ -91,7 +95,7 @@ jobs:
         shell: wsl-bash {0}
         run: cat "$GITHUB_WORKSPACE/build/conformance/conformance.md" >>"$GITHUB_STEP_SUMMARY"
 
-      - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         if: ${{ !cancelled() }}
         with:
           name: conformance-${{ matrix.os }}

@@ -31,7 +31,7 @@ ONE_SERVER = "{speed: 0, weather: calm, update: exchange-2026-10-su, hosts: {ex1
 
 @pytest.fixture
 def temporary(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a short TMPDIR. In one of 76 to 79 characters, Python 3.14.8 cannot make the socket that Ansible needs."""
+    """Return a short TMPDIR. In one of 76 to 79 characters, Python may fail to make the socket that Ansible needs."""
     return tmp_path_factory.mktemp("tmp")
 
 

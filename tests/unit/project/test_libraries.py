@@ -40,7 +40,7 @@ def test_the_recipe_that_pins_by_hash_has_all_that_an_execution_environment_need
 
 
 def test_each_library_of_a_control_node_has_a_hash_and_only_the_legacy_list_has_impacket() -> None:
-    for name in ("run", "kerberos", "legacy", "conformance", "collections", "uv"):
+    for name in ("run", "kerberos", "legacy", "conformance", "collections", "awx", "uv"):
         text = (ROOT / f"requirements/{name}.txt").read_text(encoding="utf-8").replace("\\\n", "")
         pins = re.findall(r"^\w.*", text, re.MULTILINE)
         assert pins, name

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The installation chooses its Python."""
+"""The installation takes Python 3.15, and no other."""
 
 import shutil
 import subprocess
@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[3]
 
 def choose(folder, minors, **variables):
     """Return the name of the chosen Python. Each is the running one, which pretends to have another version."""
-    for program in ("bash", "dirname", "sed", "sort", "head", "cut"):
+    for program in ("bash", "dirname"):
         (folder / program).symlink_to(shutil.which(program))
     for minor in minors:
         python = folder / f"python3.{minor}"
@@ -29,13 +29,11 @@ def choose(folder, minors, **variables):
     ).stdout.strip()
 
 
-@pytest.mark.parametrize(
-    ("minors", "chosen"), [([11, 14, 15], "python3.15"), ([11, 14], "python3.14"), ([12, 16], "python3.12")]
-)
-def test_the_newest_supported_python_is_chosen(tmp_path, minors, chosen):
+@pytest.mark.parametrize(("minors", "chosen"), [([14, 15, 16], "python3.15"), ([14, 16], "")])
+def test_python_3_15_is_found_beside_others(tmp_path, minors, chosen):
     assert choose(tmp_path, minors) == chosen
 
 
-@pytest.mark.parametrize(("minor", "chosen"), [(10, ""), (15, "python3.15"), (16, "")])
+@pytest.mark.parametrize(("minor", "chosen"), [(14, ""), (15, "python3.15"), (16, "")])
 def test_a_specified_python_is_taken_if_it_is_supported(tmp_path, minor, chosen):
-    assert choose(tmp_path, [14, minor], PYTHON=f"python3.{minor}") == chosen
+    assert choose(tmp_path, {15, minor}, PYTHON=f"python3.{minor}") == chosen
