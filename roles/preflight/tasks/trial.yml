@@ -2,6 +2,7 @@
 # Internal task file.
 # Tests that Setup can start: a scheduled task logs on with the setup account, and the server connects to the
 # package share. The task and the connection are removed afterwards. Check mode skips both tests, and reports that.
+# Also tries the readings of the health checks.
 # Parameters: exchange_roll_before_window.
 
 - name: Test the logon of the setup account, and read the packages from each server
@@ -28,3 +29,14 @@
     - preflight_setup_trial # The setting that turns this test on
     - not exchange_roll_before_window | default(false) # Not in the early checks before the maintenance window
     - exchange_roll_facts.exchange is defined # The server could be read.
+
+- name: Try whether the health checks can be read
+  mailops.exchange.health_trial:
+    updates: "{{ preflight_updates }}"
+    found: "{{ exchange_roll_facts }}"
+  register: preflight_health_trial
+  ignore_errors: true # The preflight checks report it.
+  ignore_unreachable: true
+  when:
+    - exchange_roll_facts.exchange is defined # The server could be read.
+    - preflight_organization is not failed # Otherwise the check remote_shell fails, and more logons could lock the account.

@@ -34,8 +34,9 @@ def test_an_aspect_that_stops_no_run_may_be_unknown(tmp_path: Path) -> None:
         assert stage.run().outcome == "done"
 
 
-def test_what_was_unknown_before_may_stay_so(tmp_path: Path) -> None:
+def test_what_the_operator_has_accepted_as_unknown_may_stay_so(tmp_path: Path) -> None:
     with Stage(Topology("se", "single"), tmp_path) as stage:
         stage.build(names=("ex1",))
         stage.fault(stage.hosts["ex1"], "answer Get-HealthReport", "refused")
-        assert stage.run(extra=STOP).outcome == "done"
+        overrides = [{"gate": "health_readable", "reason": "the monitoring watches the health sets"}]
+        assert stage.run(extra={**STOP, "mailops_exchange_overrides": overrides}).outcome == "done"

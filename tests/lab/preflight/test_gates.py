@@ -17,7 +17,7 @@ CLOSED = sorted(path.stem.removeprefix("gate_") for path in ESTATES.glob("gate_*
 # Gates that no estate closes: rollback only informs, terminal_services and the three on updates only warn,
 # computer_names depends on the inventory, and other_runs on another run.
 IN_NONE = {"rollback", "terminal_services", "computer_names", "harmful_updates", "automatic_updates", "other_runs"}
-IN_NONE |= {"client_cover", "newest_update", "earlier_health", "optimizer"}
+IN_NONE |= {"client_cover", "newest_update", "earlier_health", "health_readable", "optimizer"}
 # Gates that concern servers with only Exchange 2003 and without the connector.
 FOR_2003 = {
     "computer_names",
@@ -46,6 +46,7 @@ FOR_2003 = {
     "setup_account",
     "clock",
     "directory",
+    "health_readable",
 }
 
 

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.faulty import (
 )
 
 NOT_SWEPT = {
-    "they report a failed reading": "channel directory remote_shell",
+    "they report a failed reading": "channel directory health_readable remote_shell",
     "they need only the version or name, without which the server counts as unread": (
         "computer_names edition new_update newest_update release_notes rollback version_path windows_level"
     ),

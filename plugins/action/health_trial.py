@@ -1,0 +1,41 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action: try whether the health checks of a server can be read, before a run relies on them."""
+
+from typing import Any
+
+from ..plugin_utils.actions.base.action import Session
+from ..plugin_utils.actions.base.health_action import HealthAction
+from ..plugin_utils.actions.base.update_action import UpdateAction
+from ..plugin_utils.exchange.servers.server_health import ASPECTS, SERVICES
+from ..plugin_utils.formats.host import read_host_facts
+from ..plugin_utils.formats.results import Result
+from ..plugin_utils.gates.model import View
+
+
+class HealthTrialResult(Result, total=False):
+    """The result of ``health_trial``."""
+
+    unreadable: dict[str, str]
+    """Check -> why it cannot be read, or "". Missing if the server was not tried."""
+
+
+class ActionModule(UpdateAction, HealthAction):
+    """Reads the checks that are set to stop once, and changes nothing."""
+
+    def _attempt_on_host(self, options: dict[str, Any]) -> dict[str, Any]:
+        """Connect only to a server whose update has yet to begin."""
+        hosts = {self._host_name: read_host_facts(options["found"], "found")}
+        view = View(hosts=hosts, controllers={}, directory=None, updates=self.updates_of_run(options), now=0)
+        if self._host_name not in view.hosts_to_update or view.was_begun_earlier(self._host_name):
+            return {"msg": "No update of this server begins."}
+        return super()._attempt_on_host(options)
+
+    def perform(self, session: Session, options: dict[str, Any]) -> HealthTrialResult:
+        """Return the checks that cannot be read. The services are among the facts that the run has read already."""
+        stops = [aspect for aspect in ASPECTS if aspect != SERVICES and options[f"{aspect}_failure"] == "stop"]
+        with self.health_check(session, options) as check:
+            check.read_status(stops, since=session.host_time())
+        unreadable = {aspect: check.unknown.get(aspect, "") for aspect in stops}
+        return {"unreadable": unreadable, "msg": f"The health checks of {session.host} were tried."}
