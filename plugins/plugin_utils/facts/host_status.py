@@ -34,10 +34,10 @@ from ..hosts.errors import HostError, Unreachable, Unreadable
 from ..hosts.models import Service
 from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
+from ..updates.service_table import STORE
 from ..wording.names import ByName, is_among
 from .host import read_rotation
 
-STORE = "MSExchangeIS"
 WITHOUT_STORE = ("MSExchangeTransport", "MSExchangeFrontEndTransport")
 """Services that show whether a server without databases is in service: Edge Transport and Client Access since 2013."""
 

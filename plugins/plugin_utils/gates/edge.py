@@ -9,10 +9,10 @@ from ..dag.offline_advice import describe_other_requests, how_to_bring_online
 from ..formats.components import SETUP_REQUESTER, offline_requesters
 from ..formats.organization import Certificates
 from ..updates.kinds import kind_of
+from ..updates.service_table import TRANSPORT
 from ..wording.names import ByName
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View
 
-TRANSPORT = "MSExchangeTransport"
 MEDIUM_BYTES = 6500 * 2**20
 """Size of unpacked installation media in bytes: that of Exchange 2019 CU12 has 6,267,277,312 [V]."""
 GET_FULL_RIGHTS = (

@@ -6,7 +6,7 @@
 from collections.abc import Iterator
 
 from ..updates.broken_updates import half_installed_updates
-from ..updates.service_rules import WEB_SERVICE
+from ..updates.service_table import WEB_SERVICE
 from ..wording.names import ByName
 from .model import FAILED, PASSED, WARNING, Finding, View
 

@@ -22,6 +22,7 @@ from ..formats.states import AUTOMATIC_BUT_STOPPED, CheckVerdict
 from ..updates import versions
 from ..updates.broken_updates import half_installed_updates
 from ..updates.kinds import kind_of
+from ..updates.service_table import TRANSPORT
 from ..wording.advice import advise, command_to_return
 from ..wording.lists import join_names
 from . import edge, windows_updates
@@ -30,7 +31,6 @@ from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, describe
 from .unread_facts import unread_fact_warning
 
 _START_TYPE_NAMES = {"auto": "automatic", "manual": "manual"}
-_TRANSPORT_SERVICE = "MSExchangeTransport"
 _PERFORMANCE_LOGS_SERVICE = "pla"
 """Exchange uses this service for its performance logs, and also works without it."""
 _FAIL_WITHIN_HOURS = 24.0
@@ -121,7 +121,7 @@ def services_enabled(view: View) -> Iterator[Finding]:
             remedy = advise("To restore and start them,", restore)
             remedy += " Afterwards, disable again what you had disabled before."
             yield Finding(host, FAILED, f"disabled, as after a failed update: {'; '.join(lists)}", remedy)
-        elif not_running == [_TRANSPORT_SERVICE] and view.progress(host).in_maintenance:
+        elif not_running == [TRANSPORT] and view.progress(host).in_maintenance:
             yield Finding(host, INFORMATION, "an interrupted run has stopped its transport service; the run starts it")
         elif not_running:
             commands = "; ".join(f"Start-Service {quote(name)}" for name in not_running)

@@ -22,8 +22,8 @@ from ..updates.server_state import (
     server_state,
     state_by_obstacle,
 )
+from ..updates.service_table import FRONT_END_TRANSPORT
 from ..updates.serving import (
-    FRONT_END_TRANSPORT,
     ServiceFaults,
     commands_to_start,
     find_service_faults,

@@ -7,7 +7,8 @@ from collections.abc import Iterable
 
 from ..formats.host import DirectoryStore, HostFacts
 from ..wording.names import ByName, is_among
-from .serving import STORE, has_disabled_store, unchecked_services
+from .service_table import STORE
+from .serving import has_disabled_store, unchecked_services
 
 
 def is_front_end_without_store(facts: HostFacts) -> bool:

@@ -12,16 +12,14 @@ from dataclasses import dataclass
 from ..formats.host import CLUSTER_SERVICE, ServiceFacts
 from ..formats.states import STARTED_STATES, StartType
 from ..wording.names import ByName, is_among
+from .service_table import WEB_SERVICE, Trait, services_with
 from .serving import MAIL_SERVICES, MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_AND_2003
 
-WEB_SERVICE = "W3SVC"
 _DIRECTORY_OF_5_5 = "MSExchangeDS"
 _MAIL_PROTOCOLS = ("POP3Svc", "IMAP4Svc")
 _CONNECTORS = ("MSExchangeCoCo", "MSExchangeGWRtr", "MSExchangeCCMC", "LME-GWISE", "LME-NOTES")
 _STARTED_BY_CLUSTER = (*MAIL_SERVICES_IN_5_5, "MSExchangeES", "MSExchangeKMS", *_CONNECTORS)
 """On a node, these follow their virtual server."""
-ALWAYS_NEEDED = (WEB_SERVICE, "IISADMIN", "MSExchangeSA", CLUSTER_SERVICE)
-"""Web clients or the other services depend on these, on a front-end as on a back-end."""
 _TURNED_OFF: tuple[StartType, ...] = ("manual", "disabled")
 INSTALLERS = ("setup.exe", "update.exe")
 """No service is started while one of these runs, as it may have stopped the service itself."""
@@ -85,7 +83,7 @@ class ServerServices:
         """Return the services that a site may do without, up to Exchange 2003."""
         if self.modern:
             return []
-        needed = (*ALWAYS_NEEDED, *(() if self.front_end else self._mail_services()))
+        needed = (*services_with(Trait.NEEDED_IN_2003), *(() if self.front_end else self._mail_services()))
         return [name for name in self.services if not is_among(name, needed)]
 
     def turned_off(self, ran: Mapping[str, StartType]) -> list[str]:
@@ -111,7 +109,7 @@ class ServerServices:
 
     def _mail_services(self) -> tuple[str, ...]:
         if self.modern:
-            return tuple(MAIL_SERVICES)
+            return MAIL_SERVICES
         is_5_5 = is_among(_DIRECTORY_OF_5_5, self.services)
         names = MAIL_SERVICES_IN_5_5 if is_5_5 else MAIL_SERVICES_IN_2000_AND_2003
         if self.is_node:

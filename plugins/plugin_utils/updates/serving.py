@@ -18,33 +18,13 @@ from ..wording.commands import windows_name
 from ..wording.names import ByName, is_among
 from .procedures import SYSTEMS_WITHOUT_SC
 from .saved_progress import is_in_maintenance
+from .service_table import STORE, Trait, services_with
 from .versions import is_modern
 
-STORE = "MSExchangeIS"
-FRONT_END_TRANSPORT = "MSExchangeFrontEndTransport"
-MAIL_SERVICES = frozenset(
-    {
-        "MSExchangeADTopology",
-        "MSExchangeIS",
-        "MSExchangeTransport",
-        FRONT_END_TRANSPORT,
-        "MSExchangeDelivery",
-        "MSExchangeSubmission",
-        "ADAM_MSExchange",
-    }
-)
-"""Services of Exchange 2013 and later without which no mail flows through a server, or none reaches its mailboxes
-[V, Microsoft's overview of services]. Each role has only some of them."""
-MAIL_SERVICES_IN_5_5 = ("MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA", "MSExchangeIMC")
-MAIL_SERVICES_IN_2000_AND_2003 = ("MSExchangeSA", "MSExchangeIS", "SMTPSVC")
-"""With the one above: System Attendant, directory, store and transport, in the order in which they start."""
-_NEVER_DISABLED = {
-    "mailbox": ("MSExchangeADTopology", "MSExchangeServiceHost", "MSExchangeTransport", "MSExchangeIS", "W3SVC"),
-    "client_access": ("MSExchangeADTopology", "MSExchangeServiceHost", "W3SVC"),
-    "edge": ("MSExchangeServiceHost", "MSExchangeTransport"),
-}
-"""Role since Exchange 2013 -> services that are automatic on every healthy server. A setup that fails leaves them
-disabled [V, the same overview]."""
+MAIL_SERVICES = services_with(Trait.MAIL)
+MAIL_SERVICES_IN_5_5 = services_with(Trait.MAIL_IN_5_5)
+MAIL_SERVICES_IN_2000_AND_2003 = services_with(Trait.MAIL_IN_2003)
+_TRAIT_OF_ROLE = {"mailbox": Trait.MAILBOX, "client_access": Trait.CLIENT_ACCESS, "edge": Trait.EDGE}
 
 
 @dataclass(frozen=True)
@@ -66,11 +46,8 @@ class ServiceFaults:
     @property
     def mail_services(self) -> list[str]:
         """The services without which the mailboxes of a standalone server get no mail."""
-        return [
-            name
-            for name in self.services
-            if name in {*MAIL_SERVICES, *MAIL_SERVICES_IN_5_5, *MAIL_SERVICES_IN_2000_AND_2003}
-        ]
+        for_mail = services_with(Trait.MAIL | Trait.MAIL_IN_5_5 | Trait.MAIL_IN_2003)
+        return [name for name in self.services if name in for_mail]
 
     def describe(self) -> str:
         """Return the faults in words, or an empty text."""
@@ -104,8 +81,12 @@ def find_service_faults(facts: HostFacts) -> ServiceFaults:
 def disabled_services(exchange: Exchange) -> list[str]:
     """Return the services that the role of a server needs, and that are disabled, as after an interrupted update."""
     services = ByName(exchange["services"])
-    needed = _NEVER_DISABLED.get(str(exchange["role"]), ())
+    needed = _services_of_role(exchange)
     return [name for name in needed if services.get(name, {}).get("start_type") == "disabled"]
+
+
+def _services_of_role(exchange: Exchange) -> tuple[str, ...]:
+    return services_with(_TRAIT_OF_ROLE.get(str(exchange["role"]), Trait(0)))
 
 
 def has_disabled_store(exchange: Exchange) -> bool:
@@ -194,7 +175,7 @@ def is_meant_to_run(facts: HostFacts, name: str) -> bool:
     """Return whether it is a fault if a service of Exchange 2013 or later is stopped, and not the site's choice."""
     exchange = facts["exchange"]
     start_type = ByName(exchange["services"]).get(name, {}).get("start_type")
-    if start_type not in ("manual", "disabled") or name in _NEVER_DISABLED.get(str(exchange["role"]), ()):
+    if start_type not in ("manual", "disabled") or name in _services_of_role(exchange):
         return True
     if facts["unwell"] and is_among(name, facts["unwell"]["services"]):
         return True

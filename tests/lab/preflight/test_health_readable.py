@@ -19,7 +19,7 @@ PORT = "mailops_exchange_web_port"
 
 @pytest.fixture
 def closed_port() -> Iterator[int]:
-    """A port on which nothing listens, as port 443 looks behind a firewall."""
+    """Yield a port on which nothing listens, as port 443 looks behind a firewall."""
     with socket.socket() as reserved:
         reserved.bind(("127.0.0.1", 0))
         yield reserved.getsockname()[1]
@@ -57,6 +57,6 @@ def test_a_server_whose_web_server_is_down_is_not_kept_from_its_repair(closed_po
 
 def test_a_cmdlet_of_a_check_that_is_set_to_stop_has_to_answer(tmp_path: Path) -> None:
     with bench(complete(SINGLE), tmp_path) as lab:
-        lab.world.faults.load([{"host": "ex1", "on": "answer Get-HealthReport", "do": "refused"}])
+        lab.world.faults.load([{"host": "ex1", "on": "answer Get-HealthReport", "do": "refused", "times": 99}])
         assert results(lab.run("preflight")) == ["passed"]
         assert results(lab.run("preflight", extra={"mailops_exchange_health_failure": "stop"})) == ["failed"]

@@ -6,16 +6,15 @@
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
 from typing import Final
 
-from ...formats.host import CLUSTER_SERVICE, Exchange
+from ...formats.host import Exchange
 from ...formats.states import ServerRole
 from ...hosts.models import Service
 from ...hosts.registry_fields import Key
 from ...hosts.session import Session
 from ...hosts.typed_fields import NotKnown
-from ...updates import serving
+from ...updates.service_table import Trait, services_with
 from ...updates.versions import version_tuple
 from ...wording.names import is_among
 from . import unfinished_setup
@@ -58,37 +57,13 @@ TOOLS: Final = "tools"
 _FIRST_SE = 2562
 """First build of Subscription Edition, which continues the numbers of Exchange 2019 [V, Microsoft's table]."""
 _PRODUCTS = {(15, 0): "2013", (15, 1): "2016", (15, 2): "2019"}
-
-
-# The names, and which services stop by themselves, are from Microsoft's overview of services and exported objects [V].
 _SERVICE_PREFIX = "msexchange"
-PERFORMANCE_LOGS = "pla"
-"""Performance Logs & Alerts, which writes Exchange's logs: it starts manually, and runs [V, exported services]."""
-_OTHER_SERVICES = frozenset(
-    {
-        "MSComplianceAudit",
-        "HostControllerService",
-        "SearchExchangeTracing",
-        "FMS",
-        "ADAM_MSExchange",
-        "wsbexchange",
-        "IISADMIN",
-        "W3SVC",
-        "Winmgmt",
-        "MpsSvc",
-        "RemoteRegistry",
-        CLUSTER_SERVICE,
-        PERFORMANCE_LOGS,
-    }
-)
-_ALSO_STOPPED = frozenset({"HealthService", "OMCFG", "MOM", "OnePoint", "iphlpsvc", "UALSVC"})
-"""Agents of Microsoft's monitoring, which the installers disable, and services that depend on Winmgmt and stop with it
-[V, reports on CSS-Exchange; exported services]."""
-ON_DEMAND_SERVICES = frozenset({"MSExchangeNotificationsBroker", "RemoteRegistry", "wsbexchange"})
-"""Services that start and stop on demand [V]. They are started with others that an installer has stopped."""
-NOT_WAITED_FOR = frozenset({PERFORMANCE_LOGS, *_ALSO_STOPPED})
+_OTHER_SERVICES = frozenset(name.casefold() for name in services_with(Trait.OWN))
+"""In lower case, as versions of Windows differ in it, such as mpssvc [V, exported services]."""
+ON_DEMAND_SERVICES = frozenset(services_with(Trait.ON_DEMAND))
+NOT_WAITED_FOR = frozenset(services_with(Trait.FOREIGN | Trait.UNNOTICED))
 """Services that are started again like those of Exchange, but not waited for."""
-MAIL = serving.MAIL_SERVICES
+MAIL = services_with(Trait.MAIL)
 
 
 @dataclass(frozen=True)
@@ -151,26 +126,18 @@ def own_services(services: Mapping[str, Service]) -> dict[str, Service]:
     return {
         name: service
         for name, service in services.items()
-        if name.casefold().startswith(_SERVICE_PREFIX) or name.casefold() in _other_services_in_lower_case()
+        if name.casefold().startswith(_SERVICE_PREFIX) or name.casefold() in _OTHER_SERVICES
     }
-
-
-@cache
-def _other_services_in_lower_case() -> frozenset[str]:
-    """Return the names in lower case, as versions of Windows differ in it, such as mpssvc [V, exported services]."""
-    return frozenset(name.casefold() for name in _OTHER_SERVICES)
 
 
 def never_disabled_services() -> list[str]:
     """Return the services that no server does without, if its role has them."""
-    names: list[str] = load_data("services_today.yml")["never_disabled"]
-    return names
+    return list(services_with(Trait.NEVER_DISABLED))
 
 
 def optional_services() -> list[str]:
     """Return the services that a site may disable if it does not need them."""
-    names: list[str] = load_data("services_today.yml")["optional"]
-    return names
+    return list(services_with(Trait.OPTIONAL))
 
 
 def lasting_services(services: Mapping[str, Service]) -> dict[str, Service]:
@@ -185,7 +152,7 @@ def lasting_services(services: Mapping[str, Service]) -> dict[str, Service]:
 
 def stopped_by_installers(services: Mapping[str, Service]) -> dict[str, Service]:
     """Return the services that an installer of Exchange stops: its own, and others of Windows."""
-    others = {name: service for name, service in services.items() if is_among(name, _ALSO_STOPPED)}
+    others = {name: service for name, service in services.items() if is_among(name, services_with(Trait.FOREIGN))}
     return own_services(services) | others
 
 

@@ -8,13 +8,13 @@ from functools import partial
 from ...formats.states import ACTIVE_STATES, StartType
 from ...hosts.errors import Refused
 from ...hosts.session import Session
+from ...updates.service_table import STORE
 from ..maintenance import interfering_services
 from ..state_files.attempts import Attempt
 from . import installer_processes
 from .installer import Installer
 from .preparations import Preparation, has_started
 
-_STORE = "MSExchangeIS"
 _STOP_SECONDS = 600.0
 
 
@@ -64,12 +64,12 @@ class MailScanners:
         """Return the running scanners. A shutdown stops the store, too, so ``poll`` may disable them at a restart."""
         if not self._at_prompt:
             return []
-        has_store_started = partial(has_started, self._session, _STORE)
+        has_store_started = partial(has_started, self._session, STORE)
         return [Preparation("keep the mail scanner running", has_store_started, self._start_again)]
 
     def _start_again(self) -> None:
         session = self._session
-        store = session.services([_STORE]).get(_STORE)
+        store = session.services([STORE]).get(STORE)
         if store is not None and store.state == "stopped" and store.start_type == "auto":
             # A scanner that depends on the store would start it, although the operator may have stopped it for Setup.
             raise Refused("the store is stopped")
@@ -80,7 +80,7 @@ class MailScanners:
         interfering_services.start_saved(session, {name: saved[name] for name in self._to_stop}, _STOP_SECONDS)
 
     def _has_store_stopped(self) -> bool:
-        store = self._session.services([_STORE]).get(_STORE)
+        store = self._session.services([STORE]).get(STORE)
         if store is None:
             return False
         if store.state != "stopped":

@@ -18,6 +18,7 @@ from ...hosts.errors import CommandFailed
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...legacy_loader import legacy_for_host
+from ...updates.service_table import STORE
 from ..maintenance.running_installers import has_open_installation
 from ..servers.exchange_info import read_exchange, read_version_facts
 from ..servers.hotfix_keys import hotfixes_showing
@@ -30,7 +31,6 @@ from .outcome import log_problems, shows_update_before_restart
 from .preparations import Work
 from .setup_proof import has_left_result
 
-_STORE = "MSExchangeIS"
 _SECONDS_FOR_ANOTHER_TRY = 300.0
 """For so long after the last line of its log, an operator may start a cancelled Setup again, or delete the mark."""
 
@@ -130,7 +130,7 @@ class SetupWatch:
             return False
 
         self._written_at = now
-        store = session.services([_STORE]).get(_STORE)
+        store = session.services([STORE]).get(STORE)
         if store is None or store.state != "stopped" or installer_processes.running_programs(session, self._installer):
             return False
         return not legacy.is_node_without_mail(session, read_exchange(session))

@@ -13,8 +13,8 @@ from ...formats.states import ServiceState, StartType
 from ...hosts.errors import HostError, ReadOnlyViolation, Refused, Unreachable, Unreadable
 from ...hosts.models import Service
 from ...hosts.session import Session
+from ...updates.service_table import Trait, services_with
 from ...wording.names import is_among
-from ..catalogue.builds import load_data
 from ..catalogue.modern_exchange import stopped_by_installers
 from ..state_files.server_record import SERVICES, write_entries
 from . import service_snapshot
@@ -26,9 +26,9 @@ _STATE_BY_START_TYPE: dict[StartType, ServiceState] = {"auto": "running", "manua
 
 def default_start_type(name: str) -> StartType | None:
     """Return the start type of a service on an unchanged server, auto or manual, or None for an unknown service."""
-    table: Mapping[StartType, list[str]] = load_data("services_today.yml")["usual"]
-    start_types = {service.casefold(): start_type for start_type, services in table.items() for service in services}
-    return start_types.get(name.casefold())
+    if is_among(name, services_with(Trait.AUTOMATIC)):
+        return "auto"
+    return "manual" if is_among(name, services_with(Trait.MANUAL)) else None
 
 
 def wrongly_disabled_services(services: Mapping[str, Service]) -> dict[str, StartType]:
@@ -36,14 +36,13 @@ def wrongly_disabled_services(services: Mapping[str, Service]) -> dict[str, Star
 
     Without a sure sign of a failed update, return only those that can stay disabled for years without being noticed.
     """
-    table = load_data("services_today.yml")
     disabled = {}
     for name, service in stopped_by_installers(services).items():
         if service.start_type == "disabled" and (start_type := default_start_type(name)):
             disabled[name] = start_type
     if is_left_by_installer(services):
         return disabled
-    return {name: start_type for name, start_type in disabled.items() if is_among(name, table["unnoticed"])}
+    return {name: start_type for name, start_type in disabled.items() if is_among(name, services_with(Trait.UNNOTICED))}
 
 
 def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
@@ -51,7 +50,6 @@ def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
 
     Raises Refused while an installer is running.
     """
-    table = load_data("services_today.yml")
     snapshot = service_snapshot.ServiceSnapshot(session)
     if not snapshot.has_only_retries:
         return snapshot
@@ -62,7 +60,7 @@ def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
         disabled = wrongly_disabled_services(_read_all_services(session))
     state_file: service_snapshot.SavedServices = {}
     for name, start_type in disabled.items():
-        state = "running" if is_among(name, table["running"]) else _STATE_BY_START_TYPE[start_type]
+        state = "running" if is_among(name, services_with(Trait.UNNOTICED)) else _STATE_BY_START_TYPE[start_type]
         state_file[name] = {"start_type": start_type, "state": state}
     # Written to the server, so that the next run can continue if this one is interrupted.
     write_entries(session, {SERVICES: {**state_file, **(snapshot.state_file or {})}})

@@ -18,6 +18,7 @@ from ...hosts.long_waits import longer_once
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.session import Session
 from ...updates.procedures import procedure_of
+from ...updates.service_table import STORE
 from ...wording.names import ByName, is_among
 from ..catalogue.known_services import exchange_services
 from .exchange_info import read_exchange
@@ -30,7 +31,6 @@ UPGRADED = 1185
 """Event: a database was upgraded to a version of the store."""
 # The sources are [V] for 5.5 (Q244976: MSExchangeIS Private, MSExchangeIS Public), [R] for 2000, as is the number.
 SOURCES = ("MSExchangeIS Mailbox Store", "MSExchangeIS Public Store", "MSExchangeIS Private", "MSExchangeIS Public")
-STORE = "MSExchangeIS"
 _KEY_MANAGEMENT = "MSExchangeKMS"
 """It may wait for its password, so it is not waited for as long as a store."""
 _CLOCK_TOLERANCE = 300.0

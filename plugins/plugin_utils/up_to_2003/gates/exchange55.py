@@ -7,7 +7,8 @@ from collections.abc import Iterator
 
 from ...gates.model import PASSED, WARNING, Finding, View
 from ...updates.kinds import kind_of
-from ...updates.serving import STORE, is_back_end_without_store
+from ...updates.service_table import STORE
+from ...updates.serving import is_back_end_without_store
 from ..exchange.exchange55.optimizer import has_answers
 
 

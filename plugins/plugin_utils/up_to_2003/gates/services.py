@@ -9,7 +9,8 @@ from ...formats.host import CLUSTER_SERVICE
 from ...formats.states import AUTOMATIC_BUT_STOPPED
 from ...gates import modern_exchange
 from ...gates.model import FAILED, WARNING, Finding, View
-from ...updates.serving import STORE, command_to_enable, is_back_end_without_store, unchecked_services
+from ...updates.service_table import STORE
+from ...updates.serving import command_to_enable, is_back_end_without_store, unchecked_services
 from .exchange55 import disabled_services
 from .stores import check_full_logs, warn_of_stores_not_at_startup
 

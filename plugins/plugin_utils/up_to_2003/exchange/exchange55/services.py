@@ -19,7 +19,7 @@ from ....exchange.catalogue.known_services import exchange_services
 from ....exchange.maintenance.restore_services import SERVICE_ERRORS, restore_after_error, restore_each
 from ....exchange.servers.exchange_info import read_version_facts
 from ....exchange.servers.hotfix_keys import NO_HOTFIXES
-from ....exchange.servers.service_startup import DATABASE_TIMEOUT, STORE, database_upgrade
+from ....exchange.servers.service_startup import DATABASE_TIMEOUT, database_upgrade
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
 from ....exchange.state_files.server_record import OTHER_SERVICES, read_entry
 from ....formats.host import CLUSTER_SERVICE
@@ -31,7 +31,8 @@ from ....hosts.errors import CommandFailed, Refused, Unreadable, WaitTimeout
 from ....hosts.models import Output, Service
 from ....hosts.session import Session
 from ....hosts.timeouts import at_least
-from ....updates.service_rules import ALWAYS_NEEDED, is_turned_off
+from ....updates.service_rules import is_turned_off
+from ....updates.service_table import STORE, Trait, services_with
 from ....updates.serving import MAIL_SERVICES_IN_5_5
 from ....wording.names import is_among
 from .server import SERVICES_FILE, exchange55_data, in_start_order, is_exchange_service, read_saved_services
@@ -238,7 +239,7 @@ def _read_service_pack(session: Session) -> int | None:
 
 
 def _is_needed(name: str) -> bool:
-    return is_among(name, (*MAIL_SERVICES_IN_5_5, *ALWAYS_NEEDED))
+    return is_among(name, services_with(Trait.MAIL_IN_5_5 | Trait.NEEDED_IN_2003))
 
 
 def _may_stay_stopped(name: str, saved: SavedService) -> bool:

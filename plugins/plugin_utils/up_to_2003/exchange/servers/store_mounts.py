@@ -20,11 +20,11 @@ from ....exchange.servers.server_health import (
     STORE_FAILURES,
     Aspect,
 )
-from ....exchange.servers.service_startup import STORE
 from ....hosts.dates import epoch
 from ....hosts.errors import CommandFailed, Unreadable
 from ....hosts.models import Event
 from ....hosts.session import Session
+from ....updates.service_table import STORE
 from ....updates.store_rules import ListedStores
 from ....wording.names import ByName, is_among
 from . import full_log
