@@ -25,8 +25,8 @@ Answers = dict[str, Any]
 """By keys such as ``verify: exit``. The values are plain JSON."""
 WAITS = "waits"
 """In place of the exit code of a run that has begun to wait for its window."""
-NEW_DIGESTS_SINCE = "1.14.0"
-"""The last release whose digests all differ on purpose: they were made in ways that kept older approvals valid."""
+NEW_DIGESTS_SINCE = "2.0.0"
+"""The last release whose digests all differ on purpose: they do not have the canary, which is now the default."""
 
 
 @dataclass(frozen=True)
@@ -98,10 +98,8 @@ def ask(row: Row, folder: Path) -> Answers:
     ):
         for rule, reason in row.may_break.items():
             lab.may_break(rule, because=reason)
-        # The bench of release 1.11.0 does not ask the witness.
-        if hasattr(lab, "may_miss"):
-            for name, reason in row.may_miss.items():
-                lab.may_miss(name, because=reason)
+        for name, reason in row.may_miss.items():
+            lab.may_miss(name, because=reason)
 
         row.arrange(lab)
         for name, command in row.commands.items():

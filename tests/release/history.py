@@ -11,6 +11,9 @@ from pathlib import Path
 
 import yaml
 
+UNTAGGED = {"2.0.0": "7fb403101"}
+"""Releases that have no tag, and were mended after the commit with their name."""
+
 
 def git(clone: Path, *arguments: str) -> str:
     """Return the output of a git command, which has to succeed."""
@@ -35,15 +38,17 @@ def last_version(clone: Path) -> str:
 
 
 def commit_of(clone: Path, version: str) -> str:
-    """Return the commit with the tag of a version, or else the last one with the subject "Release VERSION".
+    """Return the commit of a version's tag or of ``UNTAGGED``, or else the last with the subject "Release VERSION".
 
-    Without both, it is the one that wrote the version into galaxy.yml.
+    Without these, it is the one that wrote the version into galaxy.yml.
     """
     if git(clone, "tag", "--list", f"v{version}"):
         return git(clone, "rev-parse", f"v{version}^{{commit}}")
     # The first commit of a shallow clone seems to have written every line.
     if git(clone, "rev-parse", "--is-shallow-repository") == "true":
         raise LookupError(f"Release {version} cannot be found in a shallow clone. Run git fetch --unshallow.")
+    if version in UNTAGGED:
+        return git(clone, "rev-parse", f"{UNTAGGED[version]}^{{commit}}")
     if named := re.search(rf"(?m)^(\w+) Release {re.escape(version)}(,|$)", git(clone, "log", "--format=%H %s")):
         return named[1]
     commits = git(clone, "log", "--format=%H", f"-G^version: {re.escape(version)}$", "--", "galaxy.yml").split()

@@ -13,7 +13,6 @@ import sys
 from hashlib import sha256
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.lab.protocols import rpc_shutdown
 from ansible_collections.mailops.exchange.lab.rehearsal.playbook import COLLECTION
 from ansible_collections.mailops.exchange.tests.release.comparison import Answers, all_rows, ask
 from ansible_collections.mailops.exchange.tests.release.history import answers_folder, export
@@ -94,8 +93,6 @@ class LastRelease:
 def serve() -> None:
     """Answer each line of the standard input with a line. This runs in the last release."""
     assert ROOT.is_relative_to(Path.cwd()), f"{ROOT} is not the last release"
-    # Up to 1.12.0, a restart over RPC left no room for a NUL. If the lab refused it, no row could compare what follows.
-    rpc_shutdown.NUL_BYTES = 0
     rows = all_rows()
     with os.fdopen(os.dup(1), "w") as replies:
         # What the playbooks print goes to the log.

@@ -101,7 +101,8 @@ class ControlNode:
         """Run this checkout, which has to name the cause, and to leave every server in service."""
         assert not self.apply(THIS_TREE, *arguments)
         record = self.read("record.json")
-        assert "is from an earlier release" in " ".join(self.output.split()), record["problems"]
+        assert "is not the plan that was approved" in str(record["problems"])
+        assert "canary" in str(record["problems"])
         assert record["outcome"] != "done"
         assert record["out_of_service"] == {}, record["problems"]
 

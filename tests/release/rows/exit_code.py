@@ -3,14 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers that lack what was specified, and ordinary sites that only resemble them."""
 
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SINGLE, SU, install_by_hand
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import wait
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 VERIFY = {"verify": USUAL["verify"]}
 WITH_OLD_SERVER = {"update": SU, "hosts": {"ex1": SERVER, "old": {"product": "2019", "build": "15.2.1258.12"}}}
-LACKS_IT = Intended("1.14.0", "Exit code 0 means that every server has it.", {"apply: exit": 2, "verify: exit": 2})
 HOTFIX = "exchange2003-kb912442"
 
 
@@ -21,9 +20,7 @@ def install_at_the_second_attempt(lab: Bench) -> None:
 
 
 ROWS = {
-    "a_server_cannot_get_the_update": Row(
-        WITH_OLD_SERVER, commands={"ready": USUAL["ready"], **APPLY, **VERIFY}, intended=[LACKS_IT]
-    ),
+    "a_server_cannot_get_the_update": Row(WITH_OLD_SERVER, commands={"ready": USUAL["ready"], **APPLY, **VERIFY}),
     "that_server_is_excluded": Row(
         WITH_OLD_SERVER, commands={playbook: Command(playbook, ["ex1"]) for playbook in ("apply", "verify")}
     ),

@@ -6,25 +6,20 @@
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Row
 from ansible_collections.mailops.exchange.tests.release.rows.own_play_habits import save
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SINGLE
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 DRY = "mailops_exchange_rehearsal"
-REFUSED = Intended(
-    "1.14.0",
-    "Every lost setting refuses the run, and no longer only a restriction.",
-    {"apply: exit": 2, "apply: digest": None, "apply: installations": 0},
-)
 
 
-def row(beside: dict[str, Any], on_import: dict[str, Any], *intended: Intended) -> Row:
+def row(beside: dict[str, Any], on_import: dict[str, Any]) -> Row:
     def arrange(_lab: Bench) -> None:
         save("group_vars/exchange_servers.yml", beside)
         save("site.yml", [{"import_playbook": "mailops.exchange.apply", "vars": on_import}])
 
-    return Row(SINGLE, arrange, {"apply": Command(Path("site.yml"))}, intended=intended)
+    return Row(SINGLE, arrange, {"apply": Command(Path("site.yml"))})
 
 
 def broken_file(_lab: Bench) -> None:
@@ -55,7 +50,7 @@ ROWS = {
     "a_broken_file_without_a_restriction": Row(SINGLE, broken_file, {"apply": Command(Path("site.yml"))}),
     "a_backup_and_a_marked_line": Row(SINGLE, backup_and_marked_line, {"apply": Command(Path("site.yml"))}),
     "a_default": row({DRY: False}, {}),
-    "a_setting_that_is_no_restriction": row({"mailops_exchange_keep_services": ["Norton*"]}, {}, REFUSED),
+    "a_setting_that_is_no_restriction": row({"mailops_exchange_keep_services": ["Norton*"]}, {}),
     "the_import_overrides_with_an_optional_variable": row({DRY: True}, {DRY: "{{ dry | default('') }}"}),
     "a_hook_before_a_wave_in_an_open_window": Row(
         SINGLE, hook_before_wave, APPLY, settings={**IN_WINDOW, "mailops_exchange_hooks": {"before_wave": "hook.yml"}}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The mail test that needs no setting, and the refusal of a wrong address."""
 
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Row
 
 SERVER = {"update": "exchange2003-kb912442", "bare_line_feeds": True, "hosts": {"mbx1": {"service_pack": 2}}}
 READY_AND_APPLY = {"ready": Command("ready"), **APPLY}
@@ -20,12 +20,10 @@ ROWS = {
         SERVER,
         commands=APPLY,
         faults=[{**STAYS, "after": "install"}],
-        intended=[Intended("1.14.0", "Mail flow is tested without a setting.", {"apply: exit": 2})],
     ),
     "the_address_is_mistyped": Row(
         SERVER,
         commands={"ready": Command("ready")},
         settings={"mailops_exchange_mail_test": "mailtest@contosso.example"},
-        intended=[Intended("1.14.0", "The test that the site has asked for was left out.", {"ready: exit": 2})],
     ),
 }

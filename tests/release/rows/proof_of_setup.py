@@ -5,7 +5,7 @@
 
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 
 APPLY_AND_VERIFY = {**APPLY, "verify": USUAL["verify"]}
@@ -41,6 +41,5 @@ ROWS = {
         commands=APPLY,
         settings=BY_OPERATOR,
         faults=[{"host": "s1", "on": "install", "do": "die", "at": "files", "times": 1}],
-        intended=[Intended("1.14.0", "A version is no proof.", {"apply: exit": 2})],
     ),
 }

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Majority Node Sets, which have to keep their majority while one node is updated."""
 
-from ansible_collections.mailops.exchange.tests.release.comparison import USUAL, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import USUAL, Row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
@@ -27,13 +27,6 @@ ROWS = {
         use_a_majority,
         READY,
         extra("2003 cluster"),
-        intended=[
-            Intended(
-                "1.14.0",
-                "Mail would stop.",
-                {"ready: exit": 2, "ready: digest": None, "ready: failed checks": ["quorum"]},
-            )
-        ],
     ),
     "majority_of_three_nodes": Row(THREE_NODES, use_a_majority, READY, extra("2003 cluster")),
     "majority_with_a_witness": Row(TWO_NODES, use_a_majority_with_a_witness, READY, extra("2003 cluster")),

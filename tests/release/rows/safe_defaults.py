@@ -3,12 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Signing, pools, passwords, and the order of service packs: the refusals, and the harmless cases beside them."""
 
-from dataclasses import replace
 from pathlib import Path
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
 from ansible_collections.mailops.exchange.tests.release.rows.modules import PLAYBOOK, SP2, row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
@@ -64,30 +63,11 @@ ROWS = {
         ESTATES["2000 server"],
         forget_the_choice,
         APPLY,
-        intended=[
-            Intended(
-                "1.14.0",
-                "Unsigned SMB has to be chosen.",
-                {
-                    "apply: exit": 2,
-                    "apply: digest": None,
-                    "apply: failed checks": ["channel"],
-                    "apply: installations": 0,
-                },
-            )
-        ],
     ),
     "a_front_end_fails": Row(
         ESTATES["2003 front ends"],
         commands=APPLY,
         faults=[FAILS],
-        intended=[
-            Intended(
-                "1.14.0",
-                "The updated member serves.",
-                {"apply: called out of service": ["fe2"], "apply: really out of service": ["fe2"]},
-            )
-        ],
     ),
     "a_front_end_fails_in_a_held_pool": Row(
         ESTATES["2003 front ends"], commands=APPLY, settings={"mailops_exchange_set_failure": "hold"}, faults=[FAILS]
@@ -105,9 +85,8 @@ ROWS = {
     "the_quorum_moves_to_an_older_node": row(
         HALF_UPDATED, "n2", [task("cluster_group", name="Cluster Group", node="n1")]
     ),
-    "a_virtual_server_is_to_move_to_an_older_node": replace(
-        row(HALF_UPDATED, "n2", [{**task("cluster_group", name="EVS1", node="n1"), "check_mode": True}]),
-        intended=[Intended("1.14.0", "It could not start there.", {"own: exit": 2})],
+    "a_virtual_server_is_to_move_to_an_older_node": row(
+        HALF_UPDATED, "n2", [{**task("cluster_group", name="EVS1", node="n1"), "check_mode": True}]
     ),
     "a_back_end_follows_its_front_end": row(
         {"update": SP2, "hosts": {"fe": {"role": "front_end", "service_pack": 2}, "be": {}}}, "be", INSTALL

@@ -6,25 +6,13 @@
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 SERVER = ESTATES["2003 server"]
 CLUSTER = ESTATES["2003 cluster"]
 READY = {"ready": USUAL["ready"]}
-LOG_IS_FULL = Intended(
-    "1.14.0",
-    "A full Application log would hide stores that do not mount.",
-    {
-        "ready: exit": 2,
-        "ready: failed checks": ["services_enabled"],
-        "apply: exit": 2,
-        "apply: digest": None,
-        "apply: failed checks": ["services_enabled"],
-        "apply: installations": 0,
-    },
-)
 
 
 def keep_a_store_for_recovery(lab: Bench) -> None:
@@ -117,9 +105,7 @@ ROWS = {
     "log_that_overwrites": Row(
         with_application_log(retention_days=0), commands=READY | APPLY, settings=extra("2003 server")
     ),
-    "full_log": Row(
-        with_application_log(days=5), commands=READY | APPLY, settings=extra("2003 server"), intended=[LOG_IS_FULL]
-    ),
+    "full_log": Row(with_application_log(days=5), commands=READY | APPLY, settings=extra("2003 server")),
     "backup_under_the_virtual_server": Row(CLUSTER, log_backups_under_the_virtual_server, READY, extra("2003 cluster")),
     "backup_on_the_other_node": Row(CLUSTER, keep_only_the_copies_of_the_backup_events, READY, extra("2003 cluster")),
     "event_226_after_a_good_backup": Row(SERVER, log_226_without_a_backup, READY, extra("2003 server")),
