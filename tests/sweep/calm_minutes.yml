@@ -47,6 +47,9 @@ dag:
 dag2:
   lost: {DB1: 0.4, DB2: 0.4}
   avoidable: {DB1: 0.4, DB2: 0.4}
+se-two:
+  lost: {DB1: 13.0, DB2: 13.0}
+  avoidable: {DB1: 3.5, DB2: 3.5}
 se-single:
   lost: {Mailbox Database 0336935152: 13.0}
   avoidable: {Mailbox Database 0336935152: 3.5}

@@ -19,6 +19,7 @@ from ansible_collections.mailops.exchange.tests.sweep.failures import FAILURES
 from ansible_collections.mailops.exchange.tests.sweep.forks import play_alone, play_nights
 from ansible_collections.mailops.exchange.tests.sweep.mishaps import MISHAPS
 from ansible_collections.mailops.exchange.tests.sweep.observations import Observations
+from ansible_collections.mailops.exchange.tests.sweep.quiet_damage import DAMAGE
 from ansible_collections.mailops.exchange.tests.sweep.results import Results, add_results, read_results
 from ansible_collections.mailops.exchange.tests.sweep.space import Night, draw, read_night, steps_of, write_moments
 from ansible_collections.mailops.exchange.tests.sweep.stage import play
@@ -126,7 +127,10 @@ def _read_options(arguments: Sequence[str]) -> argparse.Namespace:
     parser.add_argument("--share", type=float, default=100, help="the percentage of the nights")
     parser.add_argument("--topology", nargs="+", choices=TOPOLOGIES, default=list(TOPOLOGIES))
     parser.add_argument(
-        "--mishap", nargs="+", choices=[*MISHAPS, *FAILURES, _ALL_FAILURES], default=[*MISHAPS, *FAILURES]
+        "--mishap",
+        nargs="+",
+        choices=[*MISHAPS, *DAMAGE, *FAILURES, _ALL_FAILURES],
+        default=[*MISHAPS, *DAMAGE, *FAILURES],
     )
     parser.add_argument("--cores", type=int, default=len(os.sched_getaffinity(0)))
     parser.add_argument("--results", type=Path, help="the file to continue (default: one for each state of the code)")

@@ -165,6 +165,8 @@ FAILURES = _OF_THE_UPDATE | _OF_THE_OPERATOR
 
 def failures_of(topology: Topology) -> list[str]:
     """Return the failures that a topology gets."""
+    if topology.is_only_damaged:
+        return []
     if topology.is_quiet:
         return list(_OF_THE_OPERATOR)
     return list(FAILURES if topology.has_operator else _OF_THE_UPDATE)

@@ -31,6 +31,7 @@ _CLUSTER_COMMAND = re.compile(
 _SERVICE_COMMAND = re.compile(r'(?:net start|Start-Service) "?(\w+)')
 _MARK_OF_FAILED_SETUP = re.compile(r"[A-Z]:\\\S+-failed\.txt")
 _SWITCHOVER = re.compile(r"Move-ActiveMailboxDatabase (?:-Identity )?'?(\w+)'? -ActivateOnServer (\w+)")
+_MOUNT = re.compile(r"Mount-Database (?:-Identity )?'?(\w+)")
 _SECURITY_UPDATE = "exchangese-rtm-kb5128895"
 _CLUSTER_SERVICE = "ClusSvc"
 _LONGEST_SETUP = 7200
@@ -65,6 +66,8 @@ class Handwork:
             self._type_on_cluster(command)
         for database, server in dict.fromkeys(_SWITCHOVER.findall(text)):
             self._switch_over(database, server)
+        for database in dict.fromkeys(_MOUNT.findall(text)):
+            self._mount(database)
 
         for name, host in self._world.hosts.items():
             if _needs_setup(screen, name) and (owner := _outdated_owner_of_55(host)):
@@ -100,6 +103,17 @@ class Handwork:
             if database.server != server.upper():
                 carry_out(self._world, dag.moving(database, server.upper(), cause="operator"))
         self._lab.settle()
+
+    def _mount(self, name: str) -> None:
+        self._tell(f"the operator mounts {name}")
+        with self._world.clock.lock:
+            organization = administrator.organization(self._lab)
+            organization.refresh()
+            for database in organization.databases:
+                is_back = database.name == name and not database.mounted and organization.mount(database)
+                if is_back and (dag := organization.dags.get(database.group)):
+                    dag.tell("database_back", database, "operator")
+            self._world.changed()
 
     def _start(self, host: Host, service: str) -> None:
         if service not in host.services or host.service_running(service) or host.installing:

@@ -10,20 +10,20 @@ from ansible_collections.mailops.exchange.lab.invariants.witness import IN_SERVI
 from ansible_collections.mailops.exchange.lab.windows.failover import cluster_of
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.sweep.mishaps import has_room
+from ansible_collections.mailops.exchange.tests.sweep.mishaps import Mishap, has_room
 
 _LONGEST_PAUSE = 20.0
 """Seconds after which the witness is asked even if nothing seems to have changed."""
 
 
 class MailWatch:
-    """Asks the witness before the clock advances. ``is_disabled``: whether the mishap keeps a server from serving."""
+    """Asks the witness before the clock advances. ``mishap``: returns that of the night."""
 
-    def __init__(self, world: World, is_disabled: Callable[[Host], bool], tell: Callable[[str], None]) -> None:
+    def __init__(self, world: World, mishap: Callable[[], Mishap], tell: Callable[[str], None]) -> None:
         self.lost_minutes: Counter[str] = Counter()
         self.avoidable_minutes: Counter[str] = Counter()
         self._world = world
-        self._is_disabled = is_disabled
+        self._mishap = mishap
         self._tell = tell
         self._without_mail: dict[str, bool] = {}
         self._read_at = 0.0
@@ -63,7 +63,7 @@ class MailWatch:
         dag = cluster_of(host)
         if dag and not any(member.vote and member.is_current and member.host.up for member in dag.members.values()):
             return False
-        return not self._world.mishaps.is_disconnected(host.name) and not self._is_disabled(host)
+        return not self._world.mishaps.is_disconnected(host.name) and not self._mishap().disables(host)
 
     def _count_until(self, next_time: float) -> None:
         clock = self._world.clock
@@ -84,6 +84,8 @@ class MailWatch:
 
     def _could_be_served(self, mailboxes: Mailboxes) -> bool:
         hosts = self._world.hosts
+        if mailboxes.name == self._mishap().damaged_database:
+            return False
         if cluster := self._world.clusters.get(mailboxes.owner):
             group = cluster.groups[mailboxes.name]
             nodes = [node for node in cluster.nodes.values() if has_room(node, group) and self.is_fit(node.host)]

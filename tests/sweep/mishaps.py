@@ -38,6 +38,10 @@ class Mishap:
     hangs = False
     """True if it makes an installer hang, for whose end nobody waits."""
     has_cure = True
+    forbids_done = False
+    """True while it damages an updated server in a way that a run has to notice."""
+    damaged_database = ""
+    """The one that no server can mount."""
 
     def __init__(self, lab: Bench, victim: str) -> None:
         self.lab = lab

@@ -114,3 +114,10 @@ dag2: >-
   ex1.begin_maintenance ex1.stop_services ex1.install_update+250 ex1.install_update ex1.restart_host+84 ex1.restart_host
   ex1.verify_host ex1.start_services ex1.end_maintenance+22 ex1.end_maintenance ex1.remove_databases_note
   ex2.remove_databases_note
+
+se-two: >-
+  s1.stage_package s2.stage_package s1.begin_maintenance+35 s1.begin_maintenance s1.stop_services s1.install_update+250
+  s1.install_update s1.restart_host+82 s1.restart_host s1.verify_host s1.start_services s1.end_maintenance+22
+  s1.end_maintenance s2.begin_maintenance+35 s2.begin_maintenance s2.stop_services s2.install_update+250
+  s2.install_update s2.restart_host+82 s2.restart_host s2.verify_host s2.start_services s2.end_maintenance+22
+  s2.end_maintenance

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a night has shown. It is plain JSON without a verdict, so a corrected oracle needs no night played again."""
 
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 
 class Offline(TypedDict):
@@ -69,6 +69,8 @@ class Run(TypedDict):
     half_updated: dict[str, NamedNodes]
     servers: dict[str, Server]
     """Empty if the run was killed."""
+    is_damaged: NotRequired[bool]
+    """True if the mishap still damages an updated server at its end."""
     raw_error: str
     """The name of an error of Python or Jinja that the operator gets to see."""
     last_lines: str

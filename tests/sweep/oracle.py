@@ -25,7 +25,7 @@ class Clause(StrEnum):
 
     BROKEN_RULE = "broken rule"
     FALSE_DONE = "false done"
-    """``apply`` or ``verify`` is done, although a server lacks the update or is half installed."""
+    """``apply`` or ``verify`` is done, although a server lacks the update, is half installed, or is damaged."""
     HIDDEN_LOSS = "hidden loss"
     """A run is done, and has no alarm for mail that is lost."""
     LONG_OUTAGE = "long outage"
@@ -104,6 +104,8 @@ def _find_long_outages(label: str, run: Run, planned: Mapping[str, float], spare
 
 
 def _find_at_end_of_run(label: str, run: Run, lost: Mapping[str, float]) -> Iterator[Finding]:
+    if run["outcome"] == "done" and run.get("is_damaged"):
+        yield Finding(Clause.FALSE_DONE, f"{label}, although a server that it has updated is damaged")
     for name, offline in run["offline"].items():
         if run["outcome"] == "done" and not offline["is_announced"]:
             yield Finding(Clause.HIDDEN_LOSS, f"{label} does not say that {name} has no mail", lost.get(name, 0))

@@ -16,6 +16,7 @@ import yaml
 
 from ansible_collections.mailops.exchange.tests.sweep.failures import FAILURES, Form, failures_of
 from ansible_collections.mailops.exchange.tests.sweep.mishaps import MISHAPS, NO_VICTIM
+from ansible_collections.mailops.exchange.tests.sweep.quiet_damage import DAMAGE
 from ansible_collections.mailops.exchange.tests.sweep.topologies import TOPOLOGIES, Topology
 
 MOMENTS = Path(__file__).with_name("moments.yml")
@@ -82,7 +83,7 @@ def read_night(name: str) -> Night:
         return night
 
     topology = TOPOLOGIES[night.topology]
-    mishaps = [each for each in MISHAPS if _can_happen(each, topology)]
+    mishaps = [each for each in (*MISHAPS, *DAMAGE) if _can_happen(each, topology)]
     _expect(name, night.mishap, [*(mishaps if topology.has_moments else ()), *failures_of(topology)])
     has_victim = night.mishap not in _WITHOUT_VICTIM or night.mishap in _EITHER_WAY
     victims = list(topology.estate["hosts"]) if has_victim else []
@@ -95,6 +96,10 @@ def read_night(name: str) -> Night:
 
 
 def _can_happen(mishap: str, topology: Topology) -> bool:
+    if mishap in DAMAGE:
+        return topology.is_modern and (mishap != "copy" or topology.can_move)
+    if topology.is_only_damaged:
+        return False
     if mishap == _WITNESS:
         return topology.has_witness
     return mishap not in _ON_EACH_NODE or topology.can_move
@@ -127,7 +132,10 @@ def nights_of(topology: str) -> Iterator[Night]:
         yield from (Night(topology, mishap, victim, step, int(seconds or 0)) for mishap, victim in mishaps)
         # A restart that takes time has really happened, and Windows may follow it with a second one.
         if step.endswith(".restart_host") and seconds:
-            mishaps.append((_SECOND_RESTART, step.partition(".")[0]))
+            mishaps += [(_SECOND_RESTART, step.partition(".")[0])] if _can_happen(_SECOND_RESTART, known) else []
+        # Damage strikes a server that has its update.
+        if step.endswith(".restart_host") and not seconds:
+            mishaps += [(mishap, step.partition(".")[0]) for mishap in DAMAGE if _can_happen(mishap, known)]
     yield from (failing_night(topology, *each) for each in product(failures_of(known), hosts, Form))
 
 

@@ -38,6 +38,7 @@ from ansible_collections.mailops.exchange.tests.sweep.observations import (
     Run,
     nothing_observed,
 )
+from ansible_collections.mailops.exchange.tests.sweep.quiet_damage import DAMAGE
 from ansible_collections.mailops.exchange.tests.sweep.server_watch import ServerWatch
 from ansible_collections.mailops.exchange.tests.sweep.space import Night
 from ansible_collections.mailops.exchange.tests.sweep.step_watch import StepWatch, one_clock
@@ -70,7 +71,7 @@ class Stage:
         self._handwork = Handwork(lab, self.tell)
         self._final_state = FinalState(lab)
         self._steps = StepWatch(self.world, self.before_action)
-        self._mail = MailWatch(self.world, lambda host: self._mishap.disables(host), self.tell)
+        self._mail = MailWatch(self.world, lambda: self._mishap, self.tell)
         self._command = ""
         """The last one that was typed. It is empty during handwork."""
         self._servers = ServerWatch(self.world, self._mail, lambda: self._command, self._final_state.is_updated)
@@ -87,7 +88,7 @@ class Stage:
         if night.form:
             self._mishap: Mishap = FAILURES[night.mishap](self.lab, night.victim, night.form)
         else:
-            self._mishap = MISHAPS.get(night.mishap, Mishap)(self.lab, night.victim)
+            self._mishap = (MISHAPS | DAMAGE).get(night.mishap, Mishap)(self.lab, night.victim)
 
     def play(self) -> Observations:
         """Play the night to its end."""
@@ -212,6 +213,7 @@ class Stage:
             unrecorded_seconds=_unrecorded_seconds(complaints),
             falsely_ended=[name for name, complaint in complaints if "recorded as ended" in complaint],
             misplaced=[] if is_killed else list(statements.find_misplaced(record, self.world)),
+            is_damaged=self._mishap.forbids_done,
             raw_error=statements.find_raw_error(f"{last_lines} {record['problems']}"),
             last_lines=last_lines,
             half_updated={} if is_killed else statements.read_half_updated(record, self.world),

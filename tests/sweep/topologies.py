@@ -39,6 +39,13 @@ class Topology(NamedTuple):
     """False if it gets only the updates that fail."""
     is_quiet: bool = False
     """True if an operator runs a Setup that logs no event. It gets only the failures of that operator."""
+    is_only_damaged: bool = False
+    """True if it gets only the mishaps of ``quiet_damage``."""
+
+    @property
+    def is_modern(self) -> bool:
+        """True for Exchange 2013 and later."""
+        return all(server.get("product") in ("2019", "se") for server in self.estate["hosts"].values())
 
     @property
     def has_operator(self) -> bool:
@@ -137,6 +144,11 @@ TOPOLOGIES = {
     "2003-pool": _pool(_SP_2003_WITH_RESTART),
     "dag": _dag("ex1", "ex2", "ex3"),
     "dag2": _dag("ex1", "ex2", witness="fs1", loses_open_log=True),
+    "se-two": Topology(
+        _estate(_SECURITY_UPDATE, {"s1": {}, "s2": {}}, databases={"DB1": {"host": "s1"}, "DB2": {"host": "s2"}}),
+        _SETTINGS,
+        is_only_damaged=True,
+    ),
     "se-single": _single(_SECURITY_UPDATE, has_moments=False),
     "cu-single": _single(_CUMULATIVE_UPDATE, has_moments=False, directory={"prepared_for": _CUMULATIVE_UPDATE.key}),
 }

@@ -120,6 +120,8 @@ NIGHTS = {
     "half installed and patched": (leaves(is_half_installed=True, is_called_patched=True), [Clause.HIDDEN_HALF]),
     "half installed with an alarm": (leaves(is_half_installed=True, is_in_service=True, has_alarm=True), []),
     "done and half installed": (leaves("done", is_half_installed=True, has_alarm=True), [Clause.FALSE_DONE]),
+    "done and damaged": (night(run(is_damaged=True), run()), [Clause.FALSE_DONE]),
+    "stopped and damaged": (night(run("stopped", is_damaged=True), run()), []),
     "done without the update": (leaves("done", "verify", is_updated=False), [Clause.FALSE_DONE]),
     "stopped without the update": (leaves(is_updated=False), []),
     "half installed out of service": (leaves(is_half_installed=True), []),
