@@ -12,6 +12,7 @@ from functools import reduce
 
 from ...formats.clients import ClientOutage
 from ...rolling.data_format import Plan
+from ...rolling.steps import DATABASE_MOVES
 from ..client_outages import client_gaps
 from ..data_format import Availability, RecordedOutage, RecordedStep
 from ..databases import database_outages
@@ -100,6 +101,15 @@ class MeasuredOutages:
                 {"from": gap.begin, "to": gap.end, "phase": phase} for gap, phase in database.gaps
             ]
             databases[name] = {"outages": [*earlier["outages"], *outages], "moves": earlier["moves"] + database.moves}
+        # No plan has the switchovers to or from a member that has failed a check.
+        for step in () if run.check_mode else run.steps_of_plan:
+            is_added_move = step["step"] in DATABASE_MOVES and step.get("index") is None
+            if is_added_move and step["changed"] and step["status"] == "ok":
+                name = f"{step['cluster']}/{step['object']}"
+                earlier = databases.get(name, {"outages": [], "moves": 0})
+                outages = [*earlier["outages"], {"from": step["started"], "to": step["ended"]}]
+                outages.sort(key=lambda outage: str(outage["from"]))
+                databases[name] = {"outages": outages, "moves": earlier["moves"] + 1}
         for switchover in find_unplanned_switchovers(run.steps_of_plan):
             if entry := databases.get(f"{switchover.dag}/{switchover.database}"):
                 entry["moves"] += 1

@@ -27,7 +27,7 @@ def find_unplanned_switchovers(steps: Iterable[RecordedStep]) -> Iterator[Switch
     # Database -> the member on which the run has left it, or None if Exchange has chosen the member.
     left_on: dict[str, str | None] = {}
     not_moved: set[str] = set()
-    for step in steps:
+    for step in sorted(steps, key=lambda step: step["started"]):
         dag = str(step["cluster"])
         before = step.get("before") or {}
         for database in before.get("active_databases", ()):
