@@ -320,6 +320,8 @@ def _refresh(world: World, organization: Organization, follow: Iterable[Callable
             continue
         major, minor, build, revision = map(int, cumulative(host).split("."))
         server.version = (major, minor, build, revision)
+        if host.edition == "standard_evaluation":
+            server.edition = "StandardEvaluation"
         known = {name.lower(): name for name in host.services}
         for name in {name for needed in needed_by(server).values() for name in needed}:
             there = known.get(name.lower())

@@ -98,6 +98,7 @@ class Server:
     certificates: list[Certificate] = field(default_factory=list)
     mitigations: list[str] = field(default_factory=list)
     """Mitigations that the mitigation service has applied."""
+    blocked_mitigations: list[str] = field(default_factory=list)
     back_end: bool = True
     """True if the back end of IIS has a certificate, without which the front end cannot reach it."""
     web: WebClients | None = None
