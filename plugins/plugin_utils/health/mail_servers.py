@@ -183,7 +183,7 @@ def with_health_mailbox(session: Session, server: MailServer, shell: ExchangeShe
         mailbox=mailbox.address,
         mailbox_server=mailbox.server,
         spare_mailbox=mailbox.spare_address,
-        why_no_mailbox="no mounted database has a health mailbox",
+        why_no_mailbox="no mounted database on a server in service has a health mailbox",
     )
 
 

@@ -4,8 +4,8 @@
 
 """The turns of Edge Transport servers, and what a plan says about them.
 
-They depend on no other server, and no server depends on them [V, Microsoft's posts on updates: any time]. Servers of
-the same site are updated one after the other, so that one of them always takes incoming mail. If each site has only
+They can be updated at any time [V, Microsoft's posts on updates], but their mail test needs a Mailbox server. Servers
+of the same site are updated one after the other, so that one of them always takes incoming mail. If each site has only
 one, these cover for each other, and are updated one after the other, too. Only a subscription shows the site. A
 server without one may cover for any other.
 """
@@ -14,7 +14,9 @@ from collections.abc import Mapping, Sequence
 
 from ..formats.host import DirectoryServer, HostFacts, no_exchange
 from ..formats.results import FollowUp
+from ..formats.rules import Name
 from ..updates.kinds import kind_of
+from ..updates.security import MODERN_PRODUCTS
 from ..updates.server_state import ServerState, is_out_of_service, server_state
 from ..wording.follow_up_tasks import task_for
 from .data_format import Turn
@@ -35,7 +37,10 @@ def split_turns(
     site_of_server = _sites_of_edge_servers(model, directory)
     all_sites_known = all(host.site for host in model.hosts.values() if host.edge)
     rows: dict[str, list[Turn]] = {}
-    for turn in sorted(turns, key=lambda turn: not model.hosts[turn["host"]].has_unfinished_state):
+    interrupted = interrupted_servers(model)
+    for turn in sorted(
+        turns, key=lambda turn: (not model.hosts[turn["host"]].has_unfinished_state, turn["host"] not in interrupted)
+    ):
         host = model.hosts[turn["host"]]
         if host.edge:
             site_has_several = all_sites_known and list(site_of_server.values()).count(host.site) > 1
@@ -69,6 +74,62 @@ def assign_side_waves(rows: Sequence[Sequence[Turn]], others: Sequence[Turn], be
         if has_canary:
             # The other sites wait for the result of the canary.
             first_wave += 1
+
+
+def assign_waves_beside(
+    model: Model, rows: Sequence[Sequence[Turn]], others: Sequence[Turn], begin: int, *, canary: bool
+) -> None:
+    """Set the wave of each turn, in parallel with other servers and without taking one of their lanes.
+
+    others: turns that have their wave. begin: the first wave after the front-ends. A canary has its wave for itself. If
+    there is no other server, the first Edge Transport server is the canary. One that is interrupted waits for nobody.
+    """
+    canary_waves = [turn["wave"] for turn in others if turn["canary"]]
+    first_wave = max([begin, *(wave + 1 for wave in canary_waves)])
+    interrupted = interrupted_servers(model)
+    for row_index, row in enumerate(rows):
+        has_canary = canary and not others and row_index == 0
+        wave = begin
+        rule: Name = "front-ends"
+        for position, turn in enumerate(row):
+            turn["canary"] = has_canary and position == 0 and turn["install"]
+            if turn["host"] not in interrupted:
+                if wave < first_wave:
+                    wave = first_wave
+                    rule = "canary"
+                while _has_no_mailbox_server(model, model.hosts[turn["host"]], others, wave):
+                    wave += 1
+                    rule = "mailbox-first"
+            assign_wave(turn, wave, rule)
+            wave += 1
+            rule = "one-away"
+        if has_canary:
+            # The other sites wait for the result of the canary.
+            first_wave += 1
+
+
+def interrupted_servers(model: Model) -> set[str]:
+    """Return the Edge Transport servers that an earlier run has left in maintenance mode, or before their checks."""
+    return {name for name, host in model.hosts.items() if host.edge and (host.has_unfinished_state or host.unchecked)}
+
+
+def _has_no_mailbox_server(model: Model, edge: Host, others: Sequence[Turn], wave: int) -> bool:
+    """Return whether each Mailbox server that could take an Edge Transport server's mail is out of service in a wave.
+
+    A subscribed one hands its mail to those of its own site [V, Microsoft's "Edge Subscriptions"].
+    """
+    mailbox_servers = [
+        host
+        for host in model.hosts.values()
+        if host.product in MODERN_PRODUCTS and not (host.edge or host.tools_only or host.client_access)
+    ]
+    next_hops = [host for host in mailbox_servers if edge.site and host.site == edge.site] or mailbox_servers
+    unavailable = {
+        turn["host"]
+        for turn in others
+        if turn["wave"] == wave or (turn["wave"] > wave and model.hosts[turn["host"]].has_unfinished_state)
+    }
+    return bool(next_hops) and all(host.name in unavailable for host in next_hops)
 
 
 def add_notices(

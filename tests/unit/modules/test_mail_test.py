@@ -453,6 +453,18 @@ def test_an_edge_server_is_not_blamed_while_the_mailbox_servers_do_not_answer(da
         assert with_shell(dag, "ex1", before={"ex1": DELIVERED})["mail"][0]["result"] == "lost"
 
 
+def test_an_edge_server_sends_nothing_to_a_server_in_maintenance_mode(
+    dag: Lab, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (organization,) = dag.organizations.values()
+    monkeypatch.setitem(organization.find("ex1").components, "HubTransport", {"Maintenance": "Draining"})
+
+    result = with_shell(dag, "edge1", before={"edge1": DELIVERED})
+
+    assert not result["failed"]
+    assert "no mounted database on a server in service" in result["msg"]
+
+
 def test_the_local_account_of_an_edge_server_is_not_tried_on_a_mailbox_server(dag: Lab) -> None:
     calls_before = len(dag.world.journal.entries)
 

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
 from ...wording.servers import short
+from ..maintenance.dags import read_maintenance_components
 
 
 class HealthMailbox(NamedTuple):
@@ -31,9 +32,14 @@ def databases_of(shell: ExchangeShell, server: str) -> list[Answer]:
 
 
 def all_databases(shell: ExchangeShell) -> Iterator[Answer]:
-    """Yield the databases of the organisation with their status, which costs a call to the server of each one."""
-    for database in shell.read("Get-MailboxDatabase"):
-        yield from shell.read("Get-MailboxDatabase", Identity=database["Name"], Status=True)
+    """Yield the databases of the organisation with their status, which costs a call to the server of each one.
+
+    Those on a server in maintenance mode are left out, because its installer may dismount them at any time.
+    """
+    for listed in shell.read("Get-MailboxDatabase"):
+        for database in shell.read("Get-MailboxDatabase", Identity=listed["Name"], Status=True):
+            if database.value("Mounted") and not read_maintenance_components(shell, database.value("Server", "")):
+                yield database
 
 
 def find_health_mailbox(shell: ExchangeShell, databases: Iterable[Answer]) -> HealthMailbox:
