@@ -207,10 +207,13 @@ def _make_scope(initial: Model, plan: Plan) -> Scope:
 
 def describe_differences(approved: Plan, current: Plan) -> list[str]:
     """Return how two plans differ, in words and in the order of the steps. Empty if they do not."""
-    lines = []
-    for key in ("updates", "options", "waves"):
-        if approved.get(key) != current.get(key):
-            lines.append(f"{key}: approved {canonical(approved.get(key))}, now {canonical(current.get(key))}")
+    approved_values = _compared_values(approved)
+    current_values = _compared_values(current)
+    lines = [
+        f"{name}: approved {canonical(approved_values.get(name))}, now {canonical(current_values.get(name))}"
+        for name in approved_values | current_values
+        if approved_values.get(name) != current_values.get(name)
+    ]
     approved_texts = _step_texts(approved)
     current_texts = _step_texts(current)
     lines += [f"no longer planned: {text}" for key, text in approved_texts.items() if key not in current_texts]
@@ -218,6 +221,11 @@ def describe_differences(approved: Plan, current: Plan) -> list[str]:
     if not lines and not same_steps(approved.get("digest"), current.get("digest")):
         lines.append("the steps are the same, but the servers' levels, their order or the owners found are not")
     return lines
+
+
+def _compared_values(plan: Plan) -> dict[str, object]:
+    options = {f"option {name}": value for name, value in (plan.get("options") or {}).items()}
+    return {"updates": plan.get("updates"), **options, "waves": plan.get("waves")}
 
 
 def _step_texts(plan: Plan) -> dict[str, str]:
