@@ -12,6 +12,8 @@ from ..wording.advice import PLACEHOLDER, QUESTIONS
 FORM = "NAME: GATE GATE"
 EXPIRING_CHECKS = frozenset({"backup_databases", "backup_system_state", "backup_controllers"})
 """The preflight checks whose confirmations expire like a backup."""
+NEVER_OFFERED = frozenset({"setup_account"})
+"""Checks that fail for what the run has seen. A person may confirm them, but no question or advice suggests that."""
 QUESTION = QUESTIONS["stated"]
 """The question in surveys of AWX."""
 CONFIRMED_AT_LAUNCH = "Confirmed at launch."
