@@ -11,12 +11,15 @@ from ..plugin_utils.formats.results import Result
 
 
 class ActionModule(HostAction):
-    """Removes the checks that ``server_check`` has saved as due, or saves the result of a custom one."""
+    """Removes the due checks or the baseline that ``server_check`` has saved, or saves the result of a custom one."""
 
     def perform(self, session: Session, options: dict[str, Any]) -> Result:
         """Update the state file. Like the checks themselves, that counts as no change."""
         if result := options["custom_result"]:
             incomplete_recovery.save_custom_result(session, None if result == "due" else result)
             return {"changed": False, "msg": f"The custom tasks for verify_host are saved as {result}."}
+        if options["ends_change"]:
+            incomplete_recovery.delete_baseline(session)
+            return {"changed": False, "msg": f"{session.host} has passed the checks of the whole change."}
         incomplete_recovery.save_checks_passed(session)
         return {"changed": False, "msg": f"{session.host} has passed the checks that end its update."}

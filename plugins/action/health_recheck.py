@@ -52,11 +52,14 @@ class ActionModule(UpdateAction, HealthAction):
         if not recovery.mail or not options["tests_mail"]:
             return health
         health = health or unknown_health(session.host, "")
+        is_older = not incomplete_recovery.is_current({"at": recovery.mail["at"]}, session.host_time())
+        has_newer_problem = health["problem"] and not health.get("is_from_earlier_month")
         return {
             **health,
             "build": health["build"] or _read_build(session),
             "updates": sorted({*health["updates"], *(recovery.mail.get("updates") or ())}),
             "failed_mail": recovery.mail["servers"],
+            "is_from_earlier_month": is_older and not has_newer_problem,
         }
 
     def _is_being_updated(self, session: Session, recovery: IncompleteRecovery) -> bool:
@@ -75,7 +78,7 @@ class ActionModule(UpdateAction, HealthAction):
         # The services have no setting.
         stops = [aspect for aspect in health_baseline.HOLDING_ASPECTS if options.get(f"{aspect}_failure") != "continue"]
         aspects = health_baseline.aspects_to_recheck(saved, stops)
-        if not aspects or not incomplete_recovery.is_current(saved, session.host_time()):
+        if not aspects:
             return None
         if in_maintenance:
             # Without ``last`` its update is not finished, and the check follows that.
@@ -106,6 +109,7 @@ class ActionModule(UpdateAction, HealthAction):
             "problem": "; ".join(describe_problems(problems)),
             "remedy": remedy if problems else "",
             "web_cure": web_cure(problems, reinstallable=reinstallable),
+            "is_from_earlier_month": health_baseline.is_from_earlier_month(saved, problems, session.host_time()),
             "databases": list(problems.get(DATABASES, ())),
             "unknown": "; ".join(f"{TITLES[aspect]} ({why})" for aspect, why in check.unknown.items()),
             "may_recover": bool(recovery.services or recovery.databases)
@@ -117,13 +121,16 @@ class ActionModule(UpdateAction, HealthAction):
         self, session: Session, options: dict[str, Any], recovery: IncompleteRecovery, health: FailedHealth | None
     ) -> FailedHealth | None:
         """Add the other checks that the server has yet to pass."""
-        saved_checks = incomplete_recovery.unchecked(session, recovery)
+        saved_checks = incomplete_recovery.unchecked(recovery)
         checks = [check for check in saved_checks if check != "mail" or options["tests_mail"]]
         if not checks:
             return health
         if health is None:
-            updates = (recovery.before_installer or {}).get("updates", [])
-            health = {**unknown_health(session.host, ""), "build": _read_build(session), "updates": updates}
+            saved = recovery.before_installer or {}
+            health = unknown_health(session.host, "")
+            health["build"] = _read_build(session)
+            health["updates"] = saved.get("updates", [])
+            health["is_from_earlier_month"] = not incomplete_recovery.is_current(saved, session.host_time())
         if not options["excluded"]:
             return {**health, "unchecked": list(checks)}
 
@@ -165,7 +172,7 @@ def _with_unfinished_installation(session: Session, recovery: IncompleteRecovery
     Only up to Exchange 2003. Later versions are in maintenance mode until their installation is finished.
     """
     programs = read_installers(session) if health["problem"] else []
-    awaits_verification = "verify_host" in incomplete_recovery.unchecked(session, recovery)
+    awaits_verification = "verify_host" in incomplete_recovery.unchecked(recovery)
     is_left_by_run = _is_unchecked(recovery) and awaits_verification and not recovery.custom_result
     is_left_by_setup = health["problem"] and (recovery.before_installer or {}).get("setup_failed")
     if not (programs or is_left_by_run or is_left_by_setup):

@@ -16,6 +16,11 @@ DOCUMENTATION:
         - failed
         - due
       version_added: 1.12.0
+    ends_change:
+      description: Whether the whole change is done, so that the server no longer needs its baseline.
+      type: bool
+      default: false
+      version_added: 3.0.0
   extends_documentation_fragment:
     - mailops.exchange.attributes
     - mailops.exchange.attributes.CHANGES

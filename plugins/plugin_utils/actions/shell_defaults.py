@@ -14,7 +14,16 @@ _HOST_VARIABLE = "exchange_roll_shell"
 _RUN_VARIABLE = "exchange_roll_shell_once"
 _ORGANIZATION_ACTIONS = ("dag_info", "database_info", "layout_info", "organization_info")
 """Actions that run once for all servers, on the first one that has cmdlets."""
-_SERVER_ACTIONS = ("dag_hold", "database_move", "health_recheck", "server_check", "server_maintenance")
+_SERVER_ACTIONS = (
+    "dag_hold",
+    "database_move",
+    "delivery_block",
+    "health_recheck",
+    "health_trial",
+    "later_check",
+    "server_check",
+    "server_maintenance",
+)
 
 
 def shell_defaults(

@@ -233,7 +233,7 @@ class Dag:
 
         for host in hosts:
             saved = host["dag_note"]  # the DAG's entry in the state file
-            own_policy = saved.get("policy") if saved else host.get("policy_before_block")
+            own_policy = (saved and saved.get("policy")) or host.get("policy_before_block")
             member = members.get(member_name(host))
             if own_policy and member and member.policy == BLOCKED:
                 members[member.name] = replace(member, policy=own_policy)

@@ -209,6 +209,8 @@ def _has_begun(view: View, host: str) -> bool:
 
 def _was_installed(update: Update, health: FailedHealth) -> bool:
     """Return whether the server has got an update in this change. Without saved keys, only its build tells."""
+    if health.get("is_from_earlier_month") and not kind_of(update).has_package:
+        return False
     if health["updates"]:
         return update["id"] in health["updates"] and not kind_of(update).only_restarts
     if "failed_mail" in health:

@@ -27,11 +27,13 @@ from ..exchange.servers.server_health import (
 )
 from ..exchange.servers.service_health import SERVICES, service_problems, still_wanted
 from ..formats.cluster import ClusterFacts
+from ..formats.host import ServiceFacts
 from ..formats.mail_tests import MailBaseline, join_baselines
-from ..formats.state_files import LastCheck, SavedHealth
+from ..formats.state_files import LastCheck, SavedBaseline, SavedHealth
 from ..formats.states import PoolState, StartType
 from ..rolling.data_format import Step
-from ..updates.service_rules import WEB_SERVICE, ServerServices
+from ..updates.service_rules import ServerServices
+from ..updates.service_table import WEB_SERVICE
 from ..updates.serving import MAIL_SERVICES
 from ..updates.store_rules import ListedStores, name_in_log
 from ..updates.versions import build_numbers
@@ -53,13 +55,16 @@ def describe_change(
     packages = [step for step in installations if not step.get("tasks")]
     has_new_package = any(step["before"] != step["after"] for step in packages)
     keys = [step["object"] for step in installations]
+    inherited_things = {aspect: list(things) for aspect, things in inherited.items()}
     change: SavedHealth
     if repeats_failed_update(saved, steps):
         change = {"updates": saved["updates"], "excused": saved.get("excused", {})}
-    elif has_new_package or not is_current(saved, now):
-        change = {"updates": keys, "excused": {aspect: list(things) for aspect, things in inherited.items()}}
+    elif has_new_package or not (inherited or is_current(saved, now) or saved.get("unchecked")):
+        change = {"updates": keys, "excused": inherited_things}
     else:
         change = {"updates": sorted({*saved.get("updates", ()), *keys}), "excused": saved.get("excused", {})}
+        if older := saved.get("older") if is_current(saved, now) else inherited_things:
+            change["older"] = older
     change["reinstallable"] = _ends_with_security_update(packages)
     if installs_again(steps):
         change["again"] = True
@@ -69,16 +74,14 @@ def describe_change(
     return change
 
 
-def checks_to_pass(
-    saved: SavedHealth, checks: list[LastCheck] | None, mail_before: MailBaseline, now: float
-) -> SavedHealth:
+def checks_to_pass(saved: SavedHealth, checks: list[LastCheck] | None, mail_before: MailBaseline) -> SavedHealth:
     """Return what is saved about the checks that will end an update. A task of a user's playbook has none."""
     if checks is None:
         return {}
     if "mail" not in checks:
         return {"unchecked": checks}
     to_save: SavedHealth = {"unchecked": checks, "mail_before": mail_before}
-    if "mail" in saved.get("unchecked", ()) and is_current(saved, now):
+    if "mail" in saved.get("unchecked", ()):
         # An earlier installer may be the reason why less works now.
         to_save["mail_before"] = join_baselines(saved.get("mail_before", {}), mail_before)
         if "refusing_mail" in saved:
@@ -192,6 +195,8 @@ def with_partial_check(saved: SavedHealth, checked: SavedHealth) -> SavedHealth:
     merged["found"] = {**saved.get("found", {}), **checked["found"]}
     merged["last"] = {**saved.get("last", {}), **checked["last"]}
     merged["excused"] = {**saved.get("excused", {}), **checked["excused"]}
+    if "reinstallable" in checked:
+        merged["reinstallable"] = checked["reinstallable"]
     return {**merged, **about_stores(checked)}
 
 
@@ -233,6 +238,33 @@ def lasting_problems(saved: SavedHealth, health: HealthReading) -> dict[str, Asp
     return problems
 
 
+def is_from_earlier_month(saved: SavedHealth, problems: Mapping[str, Aspect], now: float) -> bool:
+    """Return whether a server has had these problems since before the last Patch Tuesday."""
+    older = saved.get("older", {})
+    are_all_older = all(thing in older.get(aspect, ()) for aspect, things in problems.items() for thing in things)
+    return not is_current(saved, now) or (bool(problems) and are_all_older)
+
+
+def changes_on_purpose(worse: Mapping[str, Aspect], *, is_between_runs: bool) -> dict[str, Aspect]:
+    """Return those problems of an updated server that somebody may have caused on purpose, and that stop no run.
+
+    While a run is at work, these are only the services that mail does not need. Nobody breaks the pages on purpose.
+    """
+    if is_between_runs:
+        return {aspect: things for aspect, things in worse.items() if aspect != WEB}
+    services = {name: why for name, why in worse.get(SERVICES, {}).items() if not is_among(name, MAIL_SERVICES)}
+    return {SERVICES: services} if services else {}
+
+
+def with_known_problems(kept: SavedBaseline, problems: Mapping[str, Aspect]) -> SavedBaseline:
+    """Return a baseline in which these problems are no news. No restart is a reason to start those services."""
+    found = {aspect: {**(kept["found"][aspect] or {}), **things} for aspect, things in problems.items()}
+    stopped = problems.get(SERVICES, {})
+    ran = {name: start_type for name, start_type in kept.get("ran", {}).items() if name not in stopped}
+    to_start = [name for name in kept.get("to_start", []) if name not in stopped]
+    return {**kept, "found": kept["found"] | found, "ran": ran, "to_start": to_start}
+
+
 def with_mail_services_only(health: HealthReading) -> HealthReading:
     """Return a reading of Exchange 2013 or later without the services whose failure holds no other server."""
     services = health.get(SERVICES)
@@ -269,3 +301,19 @@ def pool_has_other_member(saved: SavedHealth, states: Mapping[str, PoolState | N
     A member that was not read is no reason to keep the server out, and none to let it in.
     """
     return "in" in states.values() or ("kept_out" in saved and None in states.values())
+
+
+def updates_in(steps: Sequence[Step]) -> list[str]:
+    """Return the keys of the updates that these steps install."""
+    return [step["object"] for step in steps if step["step"] == "install_update"]
+
+
+def services_to_start(services: Mapping[str, ServiceFacts], steps: Sequence[Step]) -> list[str]:
+    """Return the services to start by hand: manual ones that ran before the turn, and those that its steps stopped."""
+    manual = [
+        name
+        for name, service in services.items()
+        if (service.get("state"), service.get("start_type")) == ("running", "manual")
+    ]
+    stopped = [step["after"].get("services") or {} for step in steps if step["step"] == "stop_services"]
+    return list(dict.fromkeys([*manual, *(name for step_services in stopped for name in step_services)]))

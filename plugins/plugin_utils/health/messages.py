@@ -144,6 +144,13 @@ def task_to_check_unread(host: str, what: str, why: str) -> FollowUp:
     return task_for(host, f"Check {what}, which could not be read at the end of the run ({why}).")
 
 
+def task_to_check_change(host: str, name: str, problems: Mapping[str, Mapping[str, str]]) -> str:
+    """Return the follow-up task for what somebody may have turned off on purpose since the last check of a server."""
+    changes = "; ".join(describe_problems(problems))
+    remedy = remedies(problems, name, ())
+    return f"{host}, since its last health check: {changes}. Repair that, unless it is intended. {remedy}"
+
+
 def describe_unread(host: str, unread: Mapping[str, str]) -> tuple[str, str]:
     """Return problem and remedy if aspects that stop a run can no longer be read. ``unread``: aspect -> why."""
     unknown = "; ".join(f"{TITLES[aspect]} ({why.rstrip('.')})" for aspect, why in unread.items())

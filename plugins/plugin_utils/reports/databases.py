@@ -130,7 +130,12 @@ def describe_failbacks(steps: Sequence[RecordedStep]) -> list[str]:
     databases_by_member: dict[tuple[str, str], list[str]] = {}
     for step in steps:
         active = (step.get("after") or {}).get("active")
-        if step["step"] == "move_database_home" and step["status"] == "ok" and active:
+        if (
+            step["step"] == "move_database_home"
+            and step["status"] == "ok"
+            and active
+            and active == step.get("node", active)
+        ):
             databases_by_member.setdefault((str(step["cluster"]), str(active)), []).append(str(step["object"]))
     lines = []
     for (dag, member), moved in sorted(databases_by_member.items()):

@@ -43,12 +43,10 @@ def last_checks(host: str, facts: HostFacts, plan: Plan, gates: Sequence[CheckRe
     turn = plan["turns"].get(host)
     planned_step = _planned_verification(turn)
     of_turn = ["mail"] if turn else []
-    if turn and turn["canary"] and planned_step:
-        of_turn.append("canary")
 
     left = list(facts["unwell"].get("unchecked", ())) if facts["unwell"] else []
     accepted = bool(left) and not planned_step and is_accepted(host, gates)
-    is_wanted = {"verify_host": not planned_step, "mail": True, "canary": plan["options"].get("canary")}
+    is_wanted = {"verify_host": not planned_step, "mail": True}
     repeated = [] if accepted else [check for check in left if is_wanted.get(check)]
     due = list(dict.fromkeys([*repeated, *of_turn]))
 

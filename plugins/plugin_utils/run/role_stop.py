@@ -89,13 +89,13 @@ def _awaits_update(hosts: Hosts) -> bool:
 
 def _has_failed(hosts: Hosts, state: HostState) -> bool:
     """Return whether the work of the role has failed on a host. In the long form, a failed failback fails later."""
-    return state.status == "failed" or (hosts.run.in_apply and state.failback == "failed")
+    return state.status == "failed" or state.is_held_back or (hosts.run.in_apply and state.failback == "failed")
 
 
 def _why_host_fails(hosts: Hosts, failed: Sequence[str]) -> str:
     """Return why the host's update has failed or cannot begin, or an empty text."""
     if hosts.name in failed or (_awaits_update(hosts) and hosts.own_state.has_left_role):
-        return " ".join(hosts.own_state.problems)
+        return " ".join(hosts.own_state.problems) or hosts.own_state.reason
     if not _awaits_update(hosts):
         return ""
     if failed:

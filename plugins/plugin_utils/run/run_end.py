@@ -10,21 +10,20 @@ from ..dag.manual_commands import failback_command
 from ..formats.checks import CheckResult
 from ..formats.health import StoresAtEnd
 from ..formats.states import StepName
-from ..formats.windows_start import WindowsStart, has_moved, parse_boot_time
-from ..rolling.data_format import Plan, Step, is_modern_turn
+from ..rolling.data_format import Plan, Step
 from ..updates.lacking import why_still_lacking
 from ..updates.server_state import ServerState, describe_disabled, server_state
-from ..updates.service_rules import ServerServices
 from ..updates.serving import unchecked_services
 from ..updates.versions import is_modern
 from .last_checks import is_accepted
+from .later_checks import has_baseline, servers_to_check
 from .places import is_hook, last_hooks
 from .pool_exit import leaves_pool_again
 from .pool_return import is_left_out
-from .progress import CLEARED, FACTS, GATES, HEALTH_AFTER, LAST_VERSION, RESUMED, Hosts, Progress, progress, unique
+from .progress import FACTS, GATES, RESUMED, Hosts, Progress, progress, unique
 from .role_stop import why_role_was_missed
 from .run_start import saving_host
-from .run_state import ended_the_play, returns_if_held
+from .run_state import ended_the_play, returns_if_held, why_nothing_begins
 from .server_summary import must_return, stopped_services
 from .stores_at_end import stores_at_end
 
@@ -61,10 +60,8 @@ class End(TypedDict):
     """What the server has to show. Empty if it is not checked."""
     stores: StoresAtEnd | None
     """For the check of its stores and virtual servers. None if they are not checked."""
-    checks_health: bool
-    """Since Exchange 2013: the last reading shows that Windows has restarted since the server's health check."""
-    stopped_services: str
-    """The follow-up task for services that have stopped since that check. Somebody may have stopped them on purpose."""
+    to_check_again: list[str]
+    """Since Exchange 2013: the servers that this change has updated, in this run or in an earlier one."""
     online_groups: list[str]
     """The cluster groups that have to be online still."""
     in_directory: dict[str, int | str | None]
@@ -80,6 +77,8 @@ class End(TypedDict):
     """Nothing has failed and no hook is left, so no rerun needs the progress."""
     jobs: list[str]
     """The updates whose progress is then removed."""
+    has_baseline: bool
+    """The server keeps a baseline, which is then removed, too."""
     release: list[str]
     """The servers whose locks this host releases: its own, and the first host those that no other one does."""
     reads_again: bool
@@ -119,7 +118,6 @@ def due_at_end(
     unfinished_dag = run_progress["unfinished_dag"]
     not_done = unique(run_progress["unprepared"], run_progress["not_updated"], hosts_with_open_failback)
     is_complete = not not_done and name in hosts.planned
-    is_checked = is_complete or _has_passed_health_check(hosts)
     all_hosts = unique(hosts.play, hosts.planned)
     all_problems = unique(*(_problems(hosts, host, hooks) for host in all_hosts))
     own_problems = [*_problems(hosts, name, hooks), *_disabled_problems(hosts)]
@@ -159,10 +157,9 @@ def due_at_end(
         "leaves_pool": bool(all_problems) and leaves_pool_again(hosts),
         "dag_files": _steps_that_remove_dag_file(hosts, run_progress),
         "complete": is_complete,
-        "version": _expected_version(hosts) if is_checked and not rehearsal else {},
+        "version": _expected_version(hosts) if is_complete and not rehearsal else {},
         "stores": stores_at_end(hosts) if is_complete and not rehearsal else None,
-        "checks_health": is_checked and _has_restarted_since_health_check(hosts),
-        "stopped_services": _describe_services_stopped_since(hosts),
+        "to_check_again": [] if rehearsal else servers_to_check(hosts),
         "online_groups": _groups_to_check_again(hosts) if is_complete and not rehearsal else [],
         "in_directory": {server["name"]: server["version"] for server in plan["in_directory"].values() if is_complete},
         "hooks": due_hooks,
@@ -171,6 +168,7 @@ def due_at_end(
         "all_problems": problems_for_hook,
         "clears": removes_progress,
         "jobs": _finished_jobs(hosts) if removes_progress else [],
+        "has_baseline": has_baseline(hosts, name),
         "release": _locks_to_release(hosts, alone=alone),
         "reads_again": not rehearsal and _may_be_out_of_service(hosts),
         "reads_status": not rehearsal and run_progress["has_begun"] and bool(run_progress["with_open_work"]),
@@ -269,7 +267,7 @@ def _why_no_failback(
     if not_done:
         return f"The failback is postponed. Not done: {', '.join(not_done)}. It follows once they are done."
     if window_has_ended:
-        return f"The failback is postponed: the maintenance window ended at {hosts.run.stop_after}."
+        return f"The failback is postponed: {why_nothing_begins(hosts.run.stop_after, hosts.run.declined)}."
     for unit, failback in hosts.plan["finish"].items():
         if failback["by"] == hosts.name and any(step["step"] in impossible_steps for step in failback["steps"]):
             return f"The failback of {unit} is postponed: its custom tasks can only run on {hosts.name}."
@@ -308,50 +306,6 @@ def _describe_incomplete_run(open_servers: Sequence[str], unhealthy: Sequence[st
 
 def _own_steps(hosts: Hosts) -> list[Step]:
     return hosts.plan["turns"][hosts.name]["steps"] if hosts.name in hosts.plan["turns"] else []
-
-
-def _has_passed_health_check(hosts: Hosts) -> bool:
-    """Return whether the run has updated and checked a server of Exchange 2013 or later.
-
-    Such a server gets its last checks even if the run stops elsewhere, because no rerun knows how it was before.
-    """
-    state = hosts.own_state
-    has_passed = state.status == "updated" and not state.problems and hosts.fact(hosts.name, HEALTH_AFTER).get("look")
-    return bool(has_passed) and is_modern_turn(hosts.plan["turns"][hosts.name])
-
-
-def _last_health(hosts: Hosts) -> Mapping[str, Any]:
-    """Return the reading of the last health check, if the server has Exchange 2013 or later and was read since."""
-    exchange = hosts.fact(hosts.name, LAST_VERSION).get("exchange")
-    if not (exchange and is_modern(exchange)):
-        return {}
-    return hosts.fact(hosts.name, HEALTH_AFTER).get("look") or {}
-
-
-def _has_restarted_since_health_check(hosts: Hosts) -> bool:
-    health = _last_health(hosts)
-    if "booted" not in health:
-        return False
-    readings = [hosts.fact(hosts.name, LAST_VERSION)["exchange"], *hosts.fact(hosts.name, CLEARED).get("results", ())]
-    boot_times = [reading["boot_time"] for reading in readings if "boot_time" in reading]
-    last_start = parse_boot_time(boot_times[-1])
-    return bool(last_start and has_moved(WindowsStart(health["booted"]), last_start))
-
-
-def _describe_services_stopped_since(hosts: Hosts) -> str:
-    """Return a follow-up task for the automatic services that ran at the health check, and do not run now."""
-    health = _last_health(hosts)
-    if not health or _has_restarted_since_health_check(hosts):
-        return ""
-    server = ServerServices(hosts.fact(hosts.name, LAST_VERSION)["exchange"]["services"], modern=True)
-    ran = [name for name, problem in (health["found"].get("services") or {}).items() if not problem]
-    stopped = [name for name in server.not_back(ran) if server.start_type(name) == "auto"]
-    if not stopped:
-        return ""
-    return (
-        f"{hosts.name}: These services ran after the update, but have stopped since: {', '.join(stopped)}."
-        " Unless that is intended, check the System and Application logs, and start them."
-    )
 
 
 def _groups_to_check_again(hosts: Hosts) -> list[str]:
@@ -427,8 +381,9 @@ def _still_open(
     postponed_hosts = run_progress["postponed"]
     hosts_with_open_failback = run_progress["failback_open"]
     if postponed_hosts or (window_has_ended and hosts_with_open_failback):
+        why = why_nothing_begins(hosts.run.stop_after, hosts.run.declined)
         return (
-            f"The maintenance window ended at {hosts.run.stop_after}, and the update is not complete. Remaining:"
+            f"{why[0].upper()}{why[1:]}, and the update is not complete. Remaining:"
             f" {', '.join(unique(postponed_hosts, hosts_with_open_failback))}."
         )
     if not_done and not explained:

@@ -36,6 +36,8 @@ class Start(TypedDict):
     servers outside of this run are read before any is locked."""
     takes_mail_baseline: bool
     """Mail flow is tested on the host before the first change."""
+    accepts_changes: bool
+    """The server has passed the last check of an earlier run, and may have been changed on purpose since."""
     leftovers: bool
     """What interrupted runs have left is deleted."""
     attempts: list[str]
@@ -77,6 +79,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "locks": [] if rehearsal else _locks(hosts, window_has_ended=closed),
         # It reads all servers, and many later tasks evaluate this function.
         "takes_mail_baseline": not (rehearsal or closed or hosts.run.started) and _takes_mail_baseline(hosts),
+        "accepts_changes": may_delete_leftovers and "baseline" in facts and facts["baseline"]["passed"],
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
         "attempts": _attempts_to_evaluate(hosts, facts) if may_delete_leftovers else [],
         "confirms": not rehearsal and is_unconfirmed(facts) and not list_returning_servers(plan, hosts.host_facts),

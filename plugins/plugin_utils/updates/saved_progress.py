@@ -136,9 +136,9 @@ def saved_progress(facts: HostFacts) -> SavedProgress:
 
 
 def policy_before_block(facts: HostFacts) -> str | None:
-    """Return the own activation policy of a member that a run has blocked for its switchovers, however long ago."""
+    """Return the own activation policy of a member that a run has blocked, however long ago."""
     saved = facts["dag_note"]
-    return saved.get("policy") if saved else facts.get("policy_before_block")
+    return (saved and saved.get("policy")) or facts.get("policy_before_block")
 
 
 def is_held_out(rotation: Rotation) -> bool:

@@ -55,19 +55,28 @@
         - exchange_roll_checks.at_start
         - "'verify_host' in exchange_roll_checks.due"
 
+    - name: Give a database to a DAG member that could not deliver, and test it
+      ansible.builtin.include_tasks: ../../exchange_roll/tasks/run/unblock_member.yml
+      when: exchange_recovery_may_repair and exchange_roll_awaits_delivery_test
+
     - name: Run a failed or unfinished mail test, if a mail failure stops the run
       ansible.builtin.import_tasks: ../../exchange_roll/tasks/mail.yml
       when:
         - >-
           exchange_roll_facts.unwell.mail_failed | default(false)
           or (exchange_roll_checks.at_start and 'mail' in exchange_roll_checks.due)
-        - exchange_recovery_may_repair
+        - exchange_recovery_may_repair and not exchange_roll_awaits_delivery_test
         - exchange_roll_mail_failure == 'stop'
 
-    # A canary is a server that is updated first, and has to pass its checks before the other servers follow.
-    - name: Check a canary that has not passed
-      ansible.builtin.import_tasks: ../../exchange_roll/tasks/run/canary.yml
-      when: exchange_recovery_may_repair and exchange_roll_checks.at_start
+    - name: In a read-only run, fail if the mail test has failed
+      ansible.builtin.fail:
+        msg: >-
+          {{ inventory_hostname }} is updated, but mail did not flow through it at its last test. Repair the mail flow.
+          Only the playbook apply repeats the test.
+      when:
+        - exchange_roll_read_only | default(false)
+        - exchange_roll_facts.unwell.mail_failed | default(false)
+        - exchange_roll_mail_test != 'none' and exchange_roll_mail_failure == 'stop'
 
     - name: Save that the server has passed its checks, unless steps are left for it
       mailops.exchange.checks_passed:

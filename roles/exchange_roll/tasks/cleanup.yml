@@ -25,28 +25,33 @@
     - name: Remove the saved database layout
       ansible.builtin.import_tasks: run/end_layout.yml
 
+    # Also in a run that has stopped, and for a server that an earlier run of this change has updated
+    - name: Check again a server since Exchange 2013 that this change has updated
+      ansible.builtin.include_tasks: run/check_again.yml
+      vars:
+        exchange_roll_moment: end
+      when: inventory_hostname in exchange_roll_due_at_end.to_check_again
+
     - name: Check the version of the server (KB 328839)
       mailops.exchange.exchange_info:
         expect: "{{ exchange_roll_due_at_end.version }}"
         # If the plan changes anything, the services are compared with their state before the update.
         services: "{{ exchange_roll_facts.exchange.services if exchange_roll_current.changes else omit }}"
-      register: exchange_roll_last_version
       when: exchange_roll_due_at_end.version | length > 0
 
     - name: Check that the stores and virtual servers up to Exchange 2003 still have mail
-      mailops.exchange.server_check:
-        at_end: "{{ exchange_roll_due_at_end.stores }}"
+      mailops.exchange.later_check:
+        moment: end
+        stores: "{{ exchange_roll_due_at_end.stores }}"
         stop_on: "{{ exchange_roll_stop_on }}"
         settle_timeout: "{{ exchange_roll_group_timeout }}"
       when: exchange_roll_due_at_end.stores is mapping
 
     # Ansible starts a process even for a task that it skips, so checks that few servers need share one include.
-    - name: Check a server that has changed since its update, the groups of Exchange 5.5, the backup, and Windows Update
+    - name: Check the groups of Exchange 5.5, the backup, and Windows Update
       ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
       loop: >- # The files to include, usually none
-        {{ (['run/health_again.yml'] if exchange_roll_due_at_end.checks_health else [])
-           + (['run/stopped_services.yml'] if exchange_roll_due_at_end.stopped_services else [])
-           + (['run/online_groups.yml'] if exchange_roll_due_at_end.online_groups else [])
+        {{ (['run/online_groups.yml'] if exchange_roll_due_at_end.online_groups else [])
            + (['backups.yml'] if exchange_roll_checks_backup else [])
            + (['run/search_again.yml'] if exchange_roll_searches_again else []) }}
       loop_control:
@@ -102,21 +107,6 @@
     - name: Record what went wrong
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}"
-
-    # A service that the restart has left stopped fails the check of the version, and must not hide any other damage.
-    - name: Check a server that has restarted since its health check
-      when:
-        - exchange_roll_last_version | default({}) is failed
-        - exchange_roll_due_at_end.checks_health
-      block:
-        - name: Check the health again
-          ansible.builtin.include_tasks: run/health_again.yml
-
-      rescue:
-        - name: Record what else went wrong
-          ansible.builtin.set_fact:
-            exchange_roll_state: >-
-              {{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}
 
 # run/clear.yml removes the state files, if nothing has failed (`clears`).
 # Otherwise run/incomplete.yml leaves them for the next run, if a part of the plan is still open (`incomplete`).

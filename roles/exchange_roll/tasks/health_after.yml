@@ -3,9 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Checks an updated server. update_server.yml imports this. after_server.yml and run/health_again.yml repeat it
-# if Windows has restarted since.
-# Parameters: exchange_roll_checks_left (optional).
+# Checks a server right after its update. update_server.yml imports this. run/check_again.yml has the later checks.
 
 # If the update has damaged this server, it would damage the next server, too.
 - name: Check that the server is as healthy as before its update
@@ -17,8 +15,7 @@
     services: "{{ exchange_roll_facts.exchange.services | default({}, true) }}"
     steps: "{{ exchange_roll_turn.steps }}"
     # The checks that stay pending after this one
-    unchecked: "{{ exchange_roll_checks_left | default(exchange_roll_checks.after_health) }}"
-  register: exchange_roll_health_after
+    unchecked: "{{ exchange_roll_checks.after_health }}"
   when:
     # There is a baseline.
     - (exchange_roll_turn.install and not exchange_roll_tools_only) or exchange_roll_server.saved_health | length > 0

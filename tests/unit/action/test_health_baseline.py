@@ -52,17 +52,47 @@ def test_a_failed_check_is_forgotten_when_it_passes_and_not_when_it_is_unreadabl
 
 @pytest.mark.parametrize(
     ("step", "days", "lasting"),
-    [(AGAIN, 1, SINCE), (WINDOWS, 1, SINCE), (NOVEMBER, 1, {}), (WINDOWS, 28, {})],
+    [(AGAIN, 1, SINCE), (WINDOWS, 1, SINCE), (NOVEMBER, 1, {}), (WINDOWS, 28, SINCE)],
     ids=["reinstalled", "windows-updates", "new-package", "next-month"],
 )
-def test_damage_of_an_earlier_change_holds_nobody(step: Any, days: int, lasting: Any) -> None:
+def test_only_a_newer_package_excuses_the_damage_of_an_earlier_change(step: Any, days: int, lasting: Any) -> None:
     change = baseline.describe_change(FAILED, SINCE, [step], SATURDAY + days * DAY)
     assert baseline.lasting_problems({**change, "found": BEFORE, "last": AFTER}, AFTER) == lasting
     assert ("october" in change["updates"]) is bool(lasting)
 
 
+@pytest.mark.parametrize(
+    ("days", "problems", "is_older"),
+    [(1, SINCE, False), (28, SINCE, True), (28, {"web": {"ecp": "500"}}, False)],
+    ids=["same-month", "old-damage", "new-damage"],
+)
+def test_next_months_windows_updates_are_not_blamed_for_old_damage(days: int, problems: Any, is_older: bool) -> None:
+    now = SATURDAY + days * DAY
+    saved: Any = {**baseline.describe_change(FAILED, SINCE, [WINDOWS], now), "at": now}
+    assert baseline.is_from_earlier_month(saved, problems, now) is is_older
+
+
+STOPPED = {"MSExchangeTransport": "not running", "MSExchangeThrottling": "not running"}
+
+
+def test_during_a_run_only_a_service_that_mail_does_not_need_may_be_stopped_on_purpose() -> None:
+    changes = baseline.changes_on_purpose({**SINCE, "services": STOPPED}, is_between_runs=False)
+    assert changes == {"services": {"MSExchangeThrottling": "not running"}}
+
+
+def test_between_runs_everything_but_the_pages_may_be_changed_on_purpose() -> None:
+    changes = baseline.changes_on_purpose({**SINCE, "services": STOPPED}, is_between_runs=True)
+    assert changes == {"databases": SINCE["databases"], "services": STOPPED}
+
+
+def test_no_restart_starts_a_service_that_was_stopped_on_purpose() -> None:
+    kept: Any = {"found": {"services": {"A": "", "B": ""}}, "ran": {"A": "auto", "B": "auto"}, "to_start": ["A", "B"]}
+    known = baseline.with_known_problems(kept, {"services": {"A": "not running"}})
+    assert known == {"found": {"services": {"A": "not running", "B": ""}}, "ran": {"B": "auto"}, "to_start": ["B"]}
+
+
 @pytest.mark.parametrize(("days", "counts"), [(0, True), (23, True), (24, False)])
-def test_a_failure_counts_until_the_next_patch_tuesday(days: int, counts: bool) -> None:
+def test_a_month_ends_on_patch_tuesday(days: int, counts: bool) -> None:
     assert is_current(FAILED, SATURDAY + days * DAY) is counts
 
 
@@ -113,24 +143,22 @@ MAIL_IS_DUE: Any = {"at": SATURDAY, "unchecked": ["mail"], "mail_before": FLOWS}
 
 
 @pytest.mark.parametrize(
-    ("saved", "checks", "days", "expected"),
+    ("saved", "checks", "expected"),
     [
-        ({}, None, 0, {}),
-        ({}, ["verify_host"], 0, {"unchecked": ["verify_host"]}),
-        (MAIL_IS_DUE, ["mail"], 0, {"unchecked": ["mail"], "mail_before": FLOWS}),
-        (MAIL_IS_DUE, ["mail"], 28, {"unchecked": ["mail"], "mail_before": REFUSES}),
-        ({**MAIL_IS_DUE, "unchecked": []}, ["mail"], 0, {"unchecked": ["mail"], "mail_before": REFUSES}),
+        ({}, None, {}),
+        ({}, ["verify_host"], {"unchecked": ["verify_host"]}),
+        (MAIL_IS_DUE, ["mail"], {"unchecked": ["mail"], "mail_before": FLOWS}),
+        ({**MAIL_IS_DUE, "unchecked": []}, ["mail"], {"unchecked": ["mail"], "mail_before": REFUSES}),
     ],
-    ids=["own-playbook", "no-mail-test", "rerun", "next-month", "passed"],
+    ids=["own-playbook", "no-mail-test", "rerun", "passed"],
 )
-def test_a_rerun_does_not_take_refused_mail_as_usual(saved: Any, checks: Any, days: int, expected: Any) -> None:
-    assert baseline.checks_to_pass(saved, checks, REFUSES, SATURDAY + days * DAY) == expected
+def test_a_rerun_does_not_take_refused_mail_as_usual(saved: Any, checks: Any, expected: Any) -> None:
+    assert baseline.checks_to_pass(saved, checks, REFUSES) == expected
 
 
-@pytest.mark.parametrize(("days", "expected"), [(0, []), (28, None)])
-def test_a_rerun_keeps_what_release_1_14_0_has_saved_for_the_mail_test(days: int, expected: list[str] | None) -> None:
+def test_a_rerun_keeps_what_release_1_14_0_has_saved_for_the_mail_test() -> None:
     saved: Any = {"at": SATURDAY, "unchecked": ["mail"], "refusing_mail": []}
-    assert baseline.checks_to_pass(saved, ["mail"], {}, SATURDAY + days * DAY).get("refusing_mail") == expected
+    assert baseline.checks_to_pass(saved, ["mail"], {})["refusing_mail"] == []
 
 
 @pytest.mark.parametrize(
@@ -141,7 +169,8 @@ def test_a_rerun_keeps_what_release_1_14_0_has_saved_for_the_mail_test(days: int
 def test_a_second_attempt_excuses_no_damage_of_the_first(rescued: bool, steps: Any, repeats: bool) -> None:
     saved: Any = {**FAILED, "rescued": rescued}
     assert baseline.repeats_failed_update(saved, steps) is repeats
-    assert (baseline.describe_change(saved, SINCE, steps, SATURDAY + 28 * DAY)["excused"] == {}) is repeats
+    is_excused = baseline.describe_change(saved, SINCE, steps, SATURDAY + 28 * DAY)["excused"] != {}
+    assert is_excused is (bool(steps) and not repeats)
 
 
 @pytest.mark.parametrize("again", [True, False])

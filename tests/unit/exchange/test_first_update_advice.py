@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.plugins.action.server_check import _pages_still_broken
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.manual_commands import end_maintenance_commands
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_troubles import explain
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import compare_health
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health.after_update import _pages_still_broken
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.kerberos_errors import cause
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import kerberos_file
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.setup_log import SetupRun

@@ -64,7 +64,8 @@ SAVED_CHECKS = {
     "saved": ({"found": {}, "last": {}, "unchecked": ["mail"]}, ["mail"]),
     "passed": ({**OF_1_10_0, "unchecked": []}, None),
     "no-installer-yet": ({**OF_1_10_0, "unchecked": ["mail"], "idle": {}}, None),
-    "before-patch-tuesday": ({**OF_1_10_0, "unchecked": ["mail"], "last": {"services": {}}, "at": 1e9}, None),
+    "before-patch-tuesday": ({**OF_1_10_0, "unchecked": ["mail"], "last": {"services": {}}, "at": 1e9}, ["mail"]),
+    "canary-of-2.0.0": ({"found": {}, "last": {}, "unchecked": ["mail", "canary"]}, ["verify_host", "mail"]),
     "1.10.0-has-stopped": (OF_1_10_0, ["verify_host", "mail"]),
     "1.10.0-has-continued": ({**OF_1_10_0, "excused": {"databases": ["Store"]}}, None),
     "1.10.0-has-read-nothing": ({**OF_1_10_0, "found": {"databases": None}}, None),
@@ -203,9 +204,10 @@ def test_a_manual_service_is_due_again_after_a_restart(boot: str, ran: dict[str,
         ({"databases": ["DB1"]}, False, ["no_mail"]),
         ({"databases": ["DB1"]}, True, []),
         ({"mail": {"at": NOW, "servers": ["ex1"]}}, False, ["mail_failed"]),
-        ({"mail": {"at": NOW - 40 * 86400, "servers": ["ex1"]}}, False, []),
+        ({"mail": {"at": NOW - 40 * 86400, "servers": ["ex1"]}}, False, ["mail_failed"]),
+        ({"mail": {"at": NOW, "servers": ["ex1"], "own_delivery": True}}, True, ["cannot_deliver", "mail_failed"]),
     ],
-    ids=["standalone", "member", "mail-test", "that-of-last-month"],
+    ids=["standalone", "member", "mail-test", "that-of-last-month", "own-delivery"],
 )
 def test_what_the_facts_say_about_mail(saved: Any, member: bool, flags: list[str]) -> None:
     facts = observe(server_with({r"roll\server.json": {"format": 2, "missing": saved}}), member=member) or {}

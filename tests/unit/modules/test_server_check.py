@@ -147,7 +147,10 @@ def test_the_server_keeps_how_it_was_until_it_is_so_again(lab: Lab) -> None:
     assert kept == {"at": before["at"], "found": found, "ran": before["ran"], **change}
     assert {*kept["found"]} == {*before["found"]} - {"events"}
     assert not on(lab, before=kept, remember=True)["failed"]
-    assert not files.exists(path)
+    entries = json.loads(files.read(path))
+    files.delete(path)
+    assert entries.keys() == {"format", "baseline"}
+    assert entries["baseline"]["found"] == {name: things for name, things in found.items() if name != "health"}
 
 
 def test_damage_from_an_earlier_update_does_not_become_the_baseline(lab: Lab) -> None:
@@ -234,7 +237,10 @@ def test_a_state_file_of_release_1_7_holds_its_services_and_a_damaged_one_is_nam
     host.service_manager.set_at_once("MSExchangeMTA", "stopped", "boot")
     on(lab, "old", before={}, remember=True)
     assert host.service_running("MSExchangeMTA")
-    assert not host.files.exists(path)
+    left = json.loads(host.files.read(path))
+    host.files.delete(path)
+    assert left["before"] is None
+    assert left["mail"]["servers"] == ["old"]
 
 
 def test_silence_is_trouble_where_the_web_was_reached_before(lab: Lab) -> None:

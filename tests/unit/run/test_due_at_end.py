@@ -8,10 +8,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress import (
-    CLEARED,
     GATES,
-    HEALTH_AFTER,
-    LAST_VERSION,
     LOCK,
     RESUMED,
     ROTATION,
@@ -80,28 +77,13 @@ def reported_front_end() -> dict[str, Any]:
     return {**run, "plan": {**run["plan"], "load_balanced": {"web": ["ex1", "ex2"]}}, "ex2": DONE}
 
 
-def checked(
-    problem: str = "",
-    state: str = "running",
-    started: str = "20270105200000",
-    build: str = "15.2.2562.17",
-    start_type: str = "auto",
-) -> dict[str, Any]:
-    """Return a run whose health check has found ``problem``, and whose last reading has the other values."""
-    health = {"booted": 1799179200.0, "found": {"services": {"MSExchangeRPC": problem}}}
-    services = {"MSExchangeRPC": {"state": state, "start_type": start_type}}
-    exchange = {"build": build, "product": "se" if "." in build else "2003", "services": services}
-    last = {"exchange": {**exchange, "boot_time": f"{started}.500000+000"}}
-    turns = {"ex1": turn("ex1", 0, **({"shells": []} if "." in build else {})), "ex2": turn("ex2", 1)}
-    return {"plan": {"turns": turns}, "results": {"ex1": {HEALTH_AFTER: {"look": health}, LAST_VERSION: last}}}
+def kept(update: str = "su") -> dict[str, Any]:
+    """Return a run in which the server without a turn keeps the baseline of an earlier run."""
+    baseline = {"at": 1.0, "updates": [update], "passed": False}
+    return {"name": "idle", "plan": {"updates": ["su"]}, "facts": {"idle": {"baseline": baseline}}}
 
 
-def cleared(started: str) -> dict[str, Any]:
-    run = checked()
-    run["results"]["ex1"][CLEARED] = {"results": [{"boot_time": f"{started}.500000+000"}]}
-    return run
-
-
+MODERN = {"plan": {"turns": {"ex1": turn("ex1", 0, shells=[]), "ex2": turn("ex2", 1, shells=[])}}}
 CLOSED = {"closed": True}
 CHECK_MODE = {"rehearsal": True}
 IDLE = {"plan": NO_CHANGES}
@@ -126,26 +108,21 @@ LISTED = {"plan": {"in_directory": {"ex1": {"name": "EX1", "service_pack": 2, "v
 #: Key -> case -> the arguments of ``due``, and the value of that key. Hosts are done unless a case names their state.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
     "stores": {"a server that was not read; test_stores_at_end.py has the others": ({}, None)},
-    "checks_health": {
-        "nothing has changed": (checked(), False),
-        "Windows has restarted": (checked(started="20270105203000"), True),
-        "only a service has stopped": (checked(state="stopped"), False),
-        "Exchange 2003": (checked(started="20270105203000", build="7638"), False),
-        "another server has failed": ({**checked(started="20270105203000"), "ex2": FAILED}, True),
-        "the window has ended": (checked(started="20270105203000") | POSTPONED, True),
-        "the server itself has failed": ({**checked(started="20270105203000"), "ex1": FAILED}, False),
-        "Windows has restarted during the last hook": (cleared("20270105203000"), True),
-        "it has not": (cleared("20270105200000"), False),
-        "no health check": ({}, False),
+    "to_check_again": {
+        "all are updated": (MODERN, ["ex1", "ex2"]),
+        "Exchange 2003": ({}, []),
+        "another server has failed": ({**MODERN, "ex2": FAILED}, ["ex1"]),
+        "the window has ended": (MODERN | POSTPONED, ["ex1"]),
+        "a server fails the run already": ({**MODERN, "ex1": PROBLEM}, ["ex2"]),
+        "an earlier run has updated it": (kept(), ["idle"]),
+        "that was another change": (kept("cu"), []),
+        "a lock is refused": (kept() | LOCKED_OUT, []),
+        "check mode": (MODERN | CHECK_MODE, []),
     },
-    "stopped_services": {
-        "nothing has changed": (checked(), ""),
-        "a service has stopped": (checked(state="stopped"), Containing("have stopped since: MSExchangeRPC.")),
-        "it was turned off": (checked(state="stopped", start_type="disabled"), ""),
-        "the check has reported that service": (checked("not running", "stopped"), ""),
-        "the check is repeated": (checked(state="stopped", started="20270105203000"), ""),
-        "Exchange 2003": (checked(state="stopped", build="7638"), ""),
-        "no health check": ({}, ""),
+    "has_baseline": {
+        "this run has updated it": (MODERN, True),
+        "an earlier run has": (kept(), True),
+        "Exchange 2003": ({}, False),
     },
     "online_groups": {
         "a node of Exchange 5.5": (node("exchange55_cluster"), ["EVS1"]),
@@ -262,8 +239,6 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "an updated server": ({}, {**VERSION, "build": "verified"}),
         "a server without an update": ({"name": "idle"}, VERSION),
         "the run is not complete": (POSTPONED, {}),
-        "but this server has passed its health check": (checked() | POSTPONED, {**VERSION, "build": "verified"}),
-        "up to Exchange 2003, the rerun checks that one": (checked(build="7638") | POSTPONED, {}),
         "check mode": (CHECK_MODE, {}),
         "a plan without changes": (IDLE, {}),
         "a service was stopped": (IDLE | STOPPED, VERSION),

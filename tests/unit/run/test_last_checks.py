@@ -8,7 +8,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.last_checks import is_accepted, last_checks
 
-ALL = ["verify_host", "mail", "canary"]
+ALL = ["verify_host", "mail"]
 OVERRIDE = {"id": "earlier_health", "host": "ex1", "overridden": "The fax is retired."}
 
 
@@ -18,16 +18,14 @@ def steps(*names):
 
 TIDIES_UP = {"host": "ex1", "wave": 1, "canary": False, "steps": [], "virtual_servers": []}
 INSTALLS = {**TIDIES_UP, "steps": steps("install_update", "verify_host")}
-CANARY = {**INSTALLS, "canary": True}
 
 
-def checks_of(turn=None, *, left=(), gates=(), canary=True, exchange=None, **keys):
+def checks_of(turn=None, *, left=(), gates=(), exchange=None, **keys):
     """Return the checks of ex1, whose wave is between those of two other servers. ``keys``: of the plan."""
     facts = {"exchange": no_exchange() | (exchange or {}), "unwell": {"unchecked": left} if left else None}
     plan = {
         "turns": {"ex1": turn} if turn else {},
         "waves": [["earlier"], ["ex1", "beside"], ["later"]],
-        "options": {"canary": canary},
         "clusters": {},
         "members": {},
     }
@@ -38,8 +36,7 @@ def checks_of(turn=None, *, left=(), gates=(), canary=True, exchange=None, **key
 FIRST_RUNS = {
     "no turn": (None, []),
     "an installation": (INSTALLS, ["mail"]),
-    "a canary": (CANARY, ["mail", "canary"]),
-    "a canary that installs nothing": ({**TIDIES_UP, "canary": True}, ["mail"]),
+    "a turn that installs nothing": (TIDIES_UP, ["mail"]),
 }
 
 
@@ -55,9 +52,8 @@ def test_a_first_run_saves_the_checks_that_it_will_make(turn, due):
 
 RERUNS = {
     "all are left": ({}, ALL),
-    "the canary was turned off": ({"canary": False}, ["verify_host", "mail"]),
-    "the turn has the step": ({"turn": INSTALLS}, ["mail", "canary"]),
-    "no override spares a new installation": ({"turn": INSTALLS, "gates": [OVERRIDE]}, ["mail", "canary"]),
+    "the turn has the step": ({"turn": INSTALLS}, ["mail"]),
+    "no override spares a new installation": ({"turn": INSTALLS, "gates": [OVERRIDE]}, ["mail"]),
     "the turn has a mail test, too": ({"turn": TIDIES_UP}, ALL),
 }
 

@@ -71,6 +71,11 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "another server's database is down": ({"facts": {"ex2": {"unwell": {"databases": ["DB1"]}}}}, False),
         "another server has only checks due": ({"facts": {"ex2": {"unwell": {"unchecked": ["mail"]}}}}, True),
     },
+    "accepts_changes": {
+        "it keeps no baseline": ({}, False),
+        "it has passed the end of a run": ({"facts": {"ex1": {"baseline": {"at": 1.0, "passed": True}}}}, True),
+        "that run was killed": ({"facts": {"ex1": {"baseline": {"at": 1.0, "passed": False}}}}, False),
+    },
     "leftovers": {
         "there are none": ({}, False),
         "there are some": ({**LEFTOVERS, "run": {"locked": []}}, True),

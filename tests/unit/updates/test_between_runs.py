@@ -5,16 +5,10 @@
 
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.incomplete_recovery import (
-    IncompleteRecovery,
-    is_current,
-    without_expired,
-)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import (
     DISMOUNTED_IN_LOG,
     FAILED_IN_LOG,
@@ -35,7 +29,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.store_rul
 
 #: The day after a Patch Tuesday.
 FAILED_AT = datetime(2026, 10, 14, 22, tzinfo=UTC).timestamp()
-DELAYS = {"an-hour": 3600, "a-week": 7 * 86400, "ten-weeks": 70 * 86400}
 RUNS = {"state": "running", "start_type": "auto"}
 #: What the administrator does -> the service after that.
 ACTS = {
@@ -47,9 +40,9 @@ ACTS = {
 }
 
 
-def holds(saved: Any, health: Any, delay: str) -> bool:
+def holds(saved: Any, health: Any) -> bool:
     """Return whether other servers wait, as ``health_recheck`` decides it."""
-    return is_current(saved, FAILED_AT + DELAYS[delay]) and bool(health_baseline.lasting_problems(saved, health))
+    return bool(health_baseline.lasting_problems(saved, health))
 
 
 # -- services
@@ -118,8 +111,7 @@ def test_after_a_service_has_not_started(case: str, act: str) -> None:
         health = {"services": service_problems(state_file, now)}
         assert bool(compare_health(saved["found"], health).since) is (counts and service.for_mail)
         assert bool(now.failed(state_file["ran"])) is (act == "does-nothing")
-        held = [delay for delay in DELAYS if holds(state_file, health, delay)]
-        assert held == (["an-hour", "a-week"] if counts and service.for_mail else [])
+        assert holds(state_file, health) is (counts and service.for_mail)
         if now.front_end:
             assert bool(health_baseline.services_against_pool(state_file, now, {"fe2": "in"})) is counts
 
@@ -160,16 +152,6 @@ def test_a_service_that_has_left_the_list_still_keeps_a_front_end_out() -> None:
     assert health_baseline.services_against_pool(saved, web.after("does-nothing"), {"fe2": "in"}) == ["W3SVC"]
 
 
-# -- the mail test
-
-
-@pytest.mark.parametrize("delay", DELAYS)
-def test_a_failed_mail_test_is_repeated_until_patch_tuesday(delay: str) -> None:
-    session: Any = SimpleNamespace(host_time=lambda: FAILED_AT + DELAYS[delay])
-    saved = IncompleteRecovery(mail={"at": FAILED_AT, "updates": ["update"], "servers": ["ex1"]})
-    assert bool(without_expired(session, saved).mail) is (delay != "ten-weeks")
-
-
 # -- stores
 
 SALES = "First\\Sales"
@@ -206,7 +188,7 @@ def test_after_a_store_has_not_mounted(act: str, event: str, cluster: Any) -> No
     listed = ListedStores.of("N2" if cluster else "EX1", cluster, servers)
     health: Any = {"databases": judge_stores({SALES: "" if is_mounted else event}, listed, [SALES])}
     assert bool(compare_health(saved["found"], health).since) is counts
-    assert [delay for delay in DELAYS if holds(saved, health, delay)] == (["an-hour", "a-week"] if counts else [])
+    assert holds(saved, health) is counts
 
 
 def test_a_store_that_this_run_has_seen_is_not_gone() -> None:

@@ -57,11 +57,6 @@ def has_restarted(address: str, boot_time: str) -> bool:
     return bool(boot_times) and (len(boot_times) > 1 or has_boot_time_changed(boot_times[0], boot_time))
 
 
-def count_starts(address: str) -> int:
-    """Return how many starts of Windows tasks have noticed since a run restarted the host. This asks no host."""
-    return len(_read_boot_times(address))
-
-
 def last_start(address: str) -> dict[str, str]:
     """Return ``boot_time`` for the result of a task that has waited for a restart. This asks no host."""
     boot_times = _read_boot_times(address)

@@ -17,6 +17,7 @@ from ...formats.state_files import (
     CustomResult,
     LastCheck,
     RecordChanges,
+    SavedBaseline,
     SavedHealth,
     SavedMailFailure,
     SavedMaintenance,
@@ -32,7 +33,16 @@ from ...wording.names import is_among
 from ..catalogue.known_services import exchange_services
 from ..catalogue.modern_exchange import MAIL
 from ..state_files import attempts
-from ..state_files.server_record import MAINTENANCE, SERVICES, UNRECOVERED, read_entry, read_record, write_entries
+from ..state_files.server_record import (
+    BASELINE,
+    DELIVERY_BLOCK,
+    MAINTENANCE,
+    SERVICES,
+    UNRECOVERED,
+    read_entry,
+    read_record,
+    write_entries,
+)
 from .deferred_errors import DeferredErrors
 from .service_snapshot import ServiceSnapshot
 
@@ -60,6 +70,10 @@ class IncompleteRecovery:
     member: SavedMember | None = None
     """Saved state of a DAG member from before its maintenance, if its copies are still unhealthy."""
     mail: SavedMailFailure | None = None
+    kept: SavedBaseline | None = None
+    """The baseline of a change that is not done. It is no sign of a fault."""
+    has_lost_databases: bool = False
+    """True for a DAG member that could not deliver to them. These two are other entries of the state file."""
 
     def __bool__(self) -> bool:
         """Return whether anything is missing."""
@@ -98,6 +112,11 @@ class IncompleteRecovery:
         saved = state_file or {}
         # A refusal of server.json would keep its server in maintenance mode, so there null counts as missing.
         health = {key: value for key, value in (saved.get("before") or {}).items() if value is not None or key == "at"}
+        if "canary" in (checks := cast(list[str], health.get("unchecked", []))):
+            # Releases up to 2.0.0 had a check of the first server, which repeated the step verify_host.
+            health["unchecked"] = list(
+                dict.fromkeys(["verify_host", *(check for check in checks if check != "canary")])
+            )
         return cls(
             services=tuple(saved.get("services") or ()),
             databases=tuple(saved.get("databases") or ()),
@@ -158,12 +177,15 @@ def save_health_baseline(session: Session, before: SavedHealth | None) -> None:
     if session.read_only:
         return
     saved = IncompleteRecovery.read(read_entry(session, UNRECOVERED))
-    write_entries(session, {UNRECOVERED: replace(without_expired(session, saved), before=before).plain()})
+    write_entries(session, {UNRECOVERED: replace(saved, before=before).plain()})
 
 
 def save_mail_failure(session: Session, failure: SavedMailFailure | None) -> None:
     """Save a failed mail test, or None if it no longer counts."""
     saved = IncompleteRecovery.read(read_entry(session, UNRECOVERED))
+    if failure and not session.is_legacy and (kept := read_entry(session, BASELINE)):
+        # A server that had passed its checks names its updates only there.
+        failure = {**failure, "updates": sorted({*failure.get("updates", ()), *kept.get("updates", [])})}
     write_entries(session, {UNRECOVERED: replace(saved, mail=failure).plain()})
 
 
@@ -175,20 +197,21 @@ def is_current(saved: SavedHealth, now: float) -> bool:
     return is_same_patch_month(datetime.fromtimestamp(saved_at, UTC), datetime.fromtimestamp(now, UTC))
 
 
-def unchecked(session: Session, recovery: IncompleteRecovery) -> list[LastCheck]:
-    """Return the checks that a server has yet to pass after its installer. They are due until Patch Tuesday."""
+def unchecked(recovery: IncompleteRecovery) -> list[LastCheck]:
+    """Return the checks that a server has yet to pass after its installer."""
     health = recovery.before_installer or {}
     checks = health.get("unchecked")
     if checks is None:
-        checks = ["verify_host", "mail"] if _shows_unfinished_update(health) else []
-    return checks if checks and is_current(health, session.host_time()) else []
+        return ["verify_host", "mail"] if _shows_unfinished_update(health) else []
+    return checks
 
 
 def mail_baseline(session: Session, recovery: IncompleteRecovery) -> MailBaseline:
-    """Return what has worked before an update whose mail test has yet to pass."""
-    is_due = "mail" in unchecked(session, recovery)
+    """Return what has worked before an update whose mail test has yet to pass, or whose change is not done."""
+    is_due = "mail" in unchecked(recovery)
     of_health = (recovery.before_installer or {}).get("mail_before", {}) if is_due else {}
-    return join_baselines(of_health, recovery.mail.get("before", {}) if recovery.mail else {})
+    of_failure = recovery.mail.get("before", {}) if recovery.mail else {}
+    return join_baselines(of_health, of_failure, recovery.kept.get("mail_before", {}) if recovery.kept else {})
 
 
 def _shows_unfinished_update(health: SavedHealth) -> bool:
@@ -203,6 +226,11 @@ def save_checks_passed(session: Session) -> None:
         save_health_baseline(session, {**health, "unchecked": []} if health.get("found") else None)
 
 
+def delete_baseline(session: Session) -> None:
+    """Delete the baseline that an updated server has kept, because the change is done."""
+    write_entries(session, {BASELINE: None})
+
+
 def save_custom_result(session: Session, result: CustomResult | None) -> None:
     """Save how the custom tasks for ``verify_host`` have ended, or None if they have yet to run."""
     health = read_current(session).before
@@ -214,12 +242,6 @@ def _without_result(health: SavedHealth) -> SavedHealth:
     health = health.copy()
     health.pop("custom_result", None)
     return health
-
-
-def without_expired(session: Session, recovery: IncompleteRecovery) -> IncompleteRecovery:
-    """Return the state file without a mail test that failed before the last Patch Tuesday."""
-    has_expired = recovery.mail and not is_current({"at": recovery.mail["at"]}, session.host_time())
-    return replace(recovery, mail=None) if has_expired else recovery
 
 
 def reset_health_baseline(session: Session, *, keeps_custom_result: bool = False) -> None:
@@ -247,7 +269,10 @@ def read_current(session: Session, installed: Collection[str] = ()) -> Incomplet
     if session.is_legacy:
         return _read_without_maintenance(session, installed)
     entries = read_record(session)
-    recovery = without_expired(session, IncompleteRecovery.read(entries.get(UNRECOVERED)))
+    recovery = IncompleteRecovery.read(entries.get(UNRECOVERED))
+    recovery = replace(recovery, has_lost_databases=DELIVERY_BLOCK in entries)
+    if BASELINE in entries and session.host_time() - entries[BASELINE]["at"] <= EXPIRY_SECONDS:
+        recovery = replace(recovery, kept=entries[BASELINE])
     if recovery.before and NO_INSTALLER_YET in recovery.before and MAINTENANCE not in entries:
         # The server's update has ended without starting an installer.
         return replace(recovery, before=recovery.before_installer)
@@ -256,7 +281,7 @@ def read_current(session: Session, installed: Collection[str] = ()) -> Incomplet
 
 def _read_without_maintenance(session: Session, installed: Collection[str]) -> IncompleteRecovery:
     """Return the same up to Exchange 2003, where no run deletes the health of an update that was given up."""
-    recovery = without_expired(session, IncompleteRecovery.read(read_entry(session, UNRECOVERED)))
+    recovery = IncompleteRecovery.read(read_entry(session, UNRECOVERED))
     health = recovery.before_installer
     saved = recovery.before or {}
     if (called := saved.get("called")) and (called in installed or not attempts.is_unanswered(session, called)):
@@ -293,7 +318,7 @@ def observe(session: Session, *, member: bool = False, installed: Collection[str
     active on other members.
     """
     recovery = read_current(session, installed)
-    if not recovery:
+    if not (recovery or recovery.has_lost_databases):
         return None
     unrecovered: Unrecovered = {
         "services": list(recovery.services),
@@ -302,8 +327,10 @@ def observe(session: Session, *, member: bool = False, installed: Collection[str
         "member": recovery.member,
         "no_mail": recovery.stops_mail and not member,
     }
-    if checks := unchecked(session, recovery):
+    if checks := unchecked(recovery):
         unrecovered["unchecked"] = list(checks)
     if "verify_host" in checks and recovery.custom_result:
         unrecovered["custom_result"] = recovery.custom_result
+    if member and (recovery.has_lost_databases or (recovery.mail and recovery.mail.get("own_delivery"))):
+        unrecovered["cannot_deliver"] = True
     return {**unrecovered, "mail_failed": True} if recovery.mail else unrecovered

@@ -35,6 +35,7 @@ from ...wording.names import ByName
 from ..catalogue.modern_exchange import EDGE, never_disabled_services
 from ..catalogue.request_values import STATES_KEY, parse_request
 from ..state_files.server_record import (
+    BASELINE,
     DAG_LAYOUT,
     MAINTENANCE,
     OTHER_SERVICES,
@@ -172,6 +173,7 @@ def _times_of_expiring_entries(entries: ServerRecord) -> dict[str, float | None]
     health_never_expires = recovery.has_unrecovered or health.get("last") or health.get(NO_INSTALLER_YET)
     times = {
         DAG_LAYOUT: dag_saved_at or entries.get(MAINTENANCE, {}).get("since"),
+        BASELINE: entries[BASELINE]["at"] if BASELINE in entries else None,
         OTHER_SERVICES: max(stop_times, default=None),
         UNRECOVERED: None if health_never_expires else health.get("at"),
     }

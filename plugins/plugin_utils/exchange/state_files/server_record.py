@@ -22,6 +22,8 @@ from ...formats.incoming import WrongForm, check_stored
 from ...formats.state_files import (
     OtherServiceEntry,
     RecordChanges,
+    SavedBaseline,
+    SavedBlock,
     SavedDatabases,
     SavedMaintenance,
     SavedRecovery,
@@ -43,6 +45,10 @@ OTHER_SERVICES: Final = "other_services"
 """The interfering services that the run itself has stopped."""
 UNRECOVERED: Final = "missing"
 """What has not recovered since an update."""
+BASELINE: Final = "baseline"
+"""The health of an updated server before its update, until the change is done."""
+DELIVERY_BLOCK: Final = "delivery_block"
+"""A DAG member before it was blocked for activation, because it could not deliver mail."""
 DAG_LAYOUT: Final = "group"
 """Where the databases of the DAG were active, and the interval of its automatic failback."""
 ROTATION: Final = "rotation"
@@ -58,11 +64,21 @@ FORMAT_1_FILES = {
     DAG_LAYOUT: "databases.json",
     ROTATION: "balancing.json",
 }
-"""Entry -> its file in format 1, which does not have ``tasks``."""
+"""Entry -> its file in format 1, which does not have the other entries."""
 TRACKS_HOOKS: Final = "tracks_hooks"
 """Field of ``maintenance``. Release 1.0.0 has neither this nor a file with the pending hooks."""
 
-_ENTRIES: Final = (MAINTENANCE, SERVICES, OTHER_SERVICES, UNRECOVERED, DAG_LAYOUT, ROTATION, TASKS)
+_ENTRIES: Final = (
+    MAINTENANCE,
+    SERVICES,
+    OTHER_SERVICES,
+    UNRECOVERED,
+    BASELINE,
+    DELIVERY_BLOCK,
+    DAG_LAYOUT,
+    ROTATION,
+    TASKS,
+)
 
 
 def commands_to_prefetch(session: Session, *entries: str) -> list[str]:
@@ -88,6 +104,10 @@ def read_entry(session: Session, name: Literal["maintenance"]) -> SavedMaintenan
 def read_entry(session: Session, name: Literal["other_services"]) -> Mapping[str, OtherServiceEntry | None] | None: ...
 @overload
 def read_entry(session: Session, name: Literal["missing"]) -> SavedRecovery | None: ...
+@overload
+def read_entry(session: Session, name: Literal["baseline"]) -> SavedBaseline | None: ...
+@overload
+def read_entry(session: Session, name: Literal["delivery_block"]) -> SavedBlock | None: ...
 @overload
 def read_entry(session: Session, name: Literal["group"]) -> SavedDatabases | None: ...
 @overload

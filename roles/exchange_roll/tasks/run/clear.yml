@@ -13,16 +13,15 @@
         update: "{{ item }}"
         state: cleared
       loop: "{{ exchange_roll_due_at_end.jobs }}" # The updates whose installers have ended
-      register: exchange_roll_cleared
 
-    # Ansible starts a process even for a task that it skips, so these share one include.
-    - name: Check the health again if Windows has restarted since the check of the version, and remove a saved plan
-      ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
-      loop: >- # The files to include, usually none. Only a job of AWX saves its plan on the servers.
-        {{ (['run/health_again.yml'] if exchange_roll_due_at_end.checks_health else [])
-           + (['run/clear_plan.yml'] if exchange_roll_saves_plan else []) }}
-      loop_control:
-        loop_var: exchange_roll_file
+    - name: Remove the baseline that the server has kept for its later checks
+      mailops.exchange.checks_passed:
+        ends_change: true
+      when: exchange_roll_due_at_end.has_baseline
+
+    - name: Remove a saved plan
+      ansible.builtin.include_tasks: run/clear_plan.yml
+      when: exchange_roll_saves_plan # Only a job of AWX saves its plan on the servers.
 
   rescue:
     - name: Record what went wrong

@@ -37,6 +37,14 @@
       ansible.builtin.include_tasks: cleanup.yml
       when: exchange_roll_begun_by_start_run
 
+    - name: Check again the other servers that this change has updated
+      ansible.builtin.include_tasks: run/end_other.yml
+      loop: "{{ exchange_roll_others | select('in', exchange_roll_due_at_end.to_check_again) | list }}"
+      loop_control: *as_other
+      vars:
+        exchange_roll_part: run/check_again.yml
+        exchange_roll_moment: end
+
     - name: Remove the saved database layout from the other members of updated DAGs
       ansible.builtin.include_tasks: run/end_other.yml
       loop: "{{ exchange_roll_others | select('in', exchange_roll_current.members) | list }}"

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs a task file on behalf of another server. After a failure in a user's own play, one server has to end the run for
-# all, because the others run no more tasks. run/early_end.yml and run/end_each.yml include this file for each of them.
+# Runs a task file on behalf of another server, which runs no tasks now. run/before_outage.yml checks updated servers so.
+# After a failure in a user's own play, one server ends the run for all: see run/early_end.yml and run/end_each.yml.
 # Facts are set on the other server, but results are registered on this one.
 # Parameters:
 #   exchange_roll_other  the other server
@@ -28,6 +28,18 @@
         exchange_roll_rotation_method: >-
           {{ hostvars[exchange_roll_other].exchange_roll_rotation.method | default('auto', true) }}
         exchange_roll_web_port: "{{ exchange_roll_other | mailops.exchange.host_setting('web_port') }}"
+
+        # Which of its checks stop the run, and its mail test
+        exchange_roll_web_failure: "{{ exchange_roll_other | mailops.exchange.host_setting('web_failure') }}"
+        exchange_roll_databases_failure: "{{ exchange_roll_other | mailops.exchange.host_setting('databases_failure') }}"
+        exchange_roll_copies_failure: "{{ exchange_roll_other | mailops.exchange.host_setting('copies_failure') }}"
+        exchange_roll_components_failure: "{{ exchange_roll_other | mailops.exchange.host_setting('components_failure') }}"
+        exchange_roll_mail_failure: "{{ exchange_roll_other | mailops.exchange.host_setting('mail_failure') }}"
+        exchange_roll_other_mail_port: "{{ exchange_roll_other | mailops.exchange.host_setting('mail_port') }}"
+        exchange_roll_mail_test: >-
+          {{ (mail_test | default(none) | mailops.exchange.setting('mail_test')
+              or exchange_roll_other | mailops.exchange.host_setting('mail_test'))
+             | default('', true) }}
 
         # Its steps that custom tasks replace. Custom tasks cannot be delegated, so a failback that needs them waits.
         exchange_roll_step_tasks: "{{ exchange_roll_other | mailops.exchange.host_setting('step_tasks') }}"

@@ -33,6 +33,7 @@
     exchange_roll_state: "{{ {} | mailops.exchange.host_after('begins') }}" # The initial state of a server
     exchange_roll_planned: {}
     exchange_roll_provisional: {}
+    exchange_roll_question: {}
     exchange_roll_current: {}
     exchange_roll_turn: {}
     exchange_roll_agents: {}
@@ -64,9 +65,6 @@
     exchange_roll_asked: {}
     exchange_roll_installed: {}
     exchange_roll_health: {}
-    exchange_roll_health_after: {}
-    exchange_roll_last_version: {}
-    exchange_roll_cleared: {}
     exchange_roll_verified: {}
     exchange_roll_resumed: {}
     exchange_roll_last_reading: {}

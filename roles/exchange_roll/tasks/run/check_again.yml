@@ -1,0 +1,32 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# Compares an updated server of Exchange 2013 or later with the baseline that it has kept, whatever has happened since.
+# Parameters:
+#   exchange_roll_subject  that server: this one, or one to which run/end_other.yml delegates
+#   exchange_roll_moment   outage (before that of this server), switchover (of this server's databases), or end
+
+- name: Check an updated server again
+  block:
+    - name: Check that an updated server is still as healthy as before its update
+      mailops.exchange.later_check:
+        moment: "{{ exchange_roll_moment }}"
+        stop_on: "{{ exchange_roll_stop_on }}"
+        web_port: "{{ exchange_roll_web_port }}"
+      when: exchange_roll_moment != 'switchover'
+
+    # Only a database that is active on a DAG member shows that the member delivers.
+    - name: Check that mail still flows through an updated server
+      ansible.builtin.import_tasks: ../mail.yml
+      when:
+        - exchange_roll_mail_test != 'none' and exchange_roll_mail_failure == 'stop'
+        - exchange_roll_moment != 'outage' or exchange_roll_subject not in exchange_roll_later_checks.receivers
+
+  rescue:
+    - name: Record that the updated server has broken
+      ansible.builtin.set_fact:
+        exchange_roll_state: >-
+          {{ hostvars[exchange_roll_subject].exchange_roll_state
+             | mailops.exchange.host_after('broke_later', exchange_roll_failure) }}
