@@ -55,7 +55,7 @@ def describe_outdated(products: Iterable[str], checked: date | None, today: date
 
 
 def _catalogue_is_older(checked: object, tuesday: str) -> str:
-    return f"the catalogue is of {checked}, before the Patch Tuesday of {tuesday}"
+    return f"the catalogue was last updated on {checked}, before the Patch Tuesday of {tuesday}"
 
 
 def _age_warning(product: str, checked: object, tuesday: str) -> str:
@@ -74,5 +74,5 @@ def describe_age(rows: Sequence[Mapping[str, Any]]) -> str:
             return f"WARNING: {_age_warning(row['product'], row['catalogue_date'], row['patch_tuesday'])}"
     for row in rows:
         if row["catalogue_date"]:
-            return f"The catalogue is of {row['catalogue_date']}."
+            return f"The catalogue was last updated on {row['catalogue_date']}."
     return ""

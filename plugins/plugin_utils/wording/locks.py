@@ -6,4 +6,4 @@
 
 def describe_takeover(servers: str, user: str, since: str) -> str:
     """Return that a run replaces an obsolete lock."""
-    return f"the run that locked {servers} has ended ({user}, {since}): this run takes over"
+    return f"this run takes over the lock on {servers} from an earlier run, which has ended ({user}, {since})"

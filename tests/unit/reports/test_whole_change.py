@@ -230,7 +230,7 @@ def test_what_has_happened_between_two_runs_gets_a_caveat(plan: dict[str, Any]) 
     (first,), (second,) = plan["waves"]
     earlier = stopped_after_first_server(plan)
     earlier["observed"]["locations"]["DAG1/DB01"]["last"] = "ELSEWHERE"
-    assert "moved" in rerun(plan, earlier).to_dict()["databases"]["DAG1/DB01"]["not_known"]
+    assert "switchover or failover" in rerun(plan, earlier).to_dict()["databases"]["DAG1/DB01"]["not_known"]
     earlier["observed"]["servers"][first]["starts"] = [epoch(-9000)]
     servers = rerun(plan, earlier).to_dict()["closing"]["servers"]
     assert "restarted" in servers[first]["not_known"]

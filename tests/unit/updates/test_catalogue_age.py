@@ -39,7 +39,7 @@ def test_patch_tuesday_is_the_last_second_tuesday(today):
 def test_nothing_is_never_missing_without_a_warning_after_a_patch_tuesday(today, warns):
     rows = report(today, ex1=server("se", "15.2.2562.58", cumulative_update="RTM"))
     for text in ("\n".join(table(rows)), page(rows, AT)):
-        assert "catalogue is of 2026-12-08" in text
+        assert "catalogue was last updated on 2026-12-08" in text
         assert ["WARNING" in text, SEARCH in text, "nothing known" in text] == [bool(warns)] * 3
     assert (describe_verdict(rows[0]) == "is patched.") == (not warns)
     assert f'exchange_patch_catalogue_outdated{{host="ex1"}} {warns}\n' in metrics(rows, AT)
@@ -47,7 +47,7 @@ def test_nothing_is_never_missing_without_a_warning_after_a_patch_tuesday(today,
 
 def test_a_product_without_updates_gets_no_warning():
     rows = report(date(2027, 3, 1), old=server("2003", 7638, service_pack=2), away={"unreachable": "no route"})
-    assert table(rows)[-1].endswith(" The catalogue is of 2026-12-08.")
+    assert table(rows)[-1].endswith(" The catalogue was last updated on 2026-12-08.")
 
 
 @pytest.mark.parametrize(("checked", "day"), [(date(2026, 12, 8), 10), (date(2027, 2, 20), 20)])

@@ -38,7 +38,8 @@ def describe_unknown_downtime(entry: Availability) -> str:
 def describe_untimed_switchovers(database: Availability) -> str:
     """Return how many switchovers of a database have no outage, because no step has made them, or an empty text."""
     untimed = database.get("moves", 0) - len(database["outages"])
-    if untimed <= 0:
+    # The caveat of a database in doubt covers them.
+    if untimed <= 0 or is_in_doubt(database):
         return ""
     return "1 switchover not measured" if untimed == 1 else f"{untimed} switchovers not measured"
 
