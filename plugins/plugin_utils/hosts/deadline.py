@@ -18,9 +18,9 @@ class Deadline:
         self.seconds = seconds
         self.at = session.clock.now() + seconds
 
-    def reporter(self, what: str) -> ProgressReporter:
+    def reporter(self, what: str, *, quiet_seconds: float = 60.0) -> ProgressReporter:
         """Return the reporter for a wait of ``seconds`` that began with this limit, so that messages name all of it."""
-        reporter = ProgressReporter(what, self.seconds, self._clock, self._progress)
+        reporter = ProgressReporter(what, self.seconds, self._clock, self._progress, quiet_seconds=quiet_seconds)
         reporter.start = self.at - self.seconds
         return reporter
 

@@ -21,35 +21,36 @@ _FIRST_PAUSE_SECONDS = 1.0
 """Shortest pause between two checks in a short wait, in seconds."""
 _EARLY_PAUSE_FRACTION = 0.25
 """Longest pause in a short wait, as a fraction of the time since its start."""
-
-
-def _next_report_time(elapsed: float) -> float:
-    """Return when to report the wait again: after 10 s, 30 s, then each minute, and after five minutes every five."""
-    for first in (10.0, 30.0, 60.0):
-        if elapsed < first:
-            return first
-    interval = 60 if elapsed < 300 else 300
-    return (elapsed // interval + 1) * interval
+REPORT_SECONDS = 600.0
+"""Seconds between two reports of a long wait. A job of AWX prints a line of its own in between (``awx_events``)."""
 
 
 class ProgressReporter:
-    """Reporter of a long wait, which reports less and less often, and nothing if waiting takes no real time."""
+    """Reporter of a long wait, which reports nothing if waiting takes no real time."""
 
-    def __init__(self, what: str, timeout: float, clock: Clock, progress: Progress | None) -> None:
-        """Begin the wait, which takes at most ``timeout`` seconds."""
+    def __init__(
+        self, what: str, timeout: float, clock: Clock, progress: Progress | None, *, quiet_seconds: float = 60.0
+    ) -> None:
+        """Begin the wait, which takes at most ``timeout`` seconds. ``quiet_seconds``: until the first report."""
         self._what = what
         self._timeout = timeout
         self._clock = clock
         self._progress = None if clock.waits_take_no_time else progress
         self.start = clock.now()
-        self._next = _next_report_time(0.0)
+        self._next = quiet_seconds
 
     def report_if_due(self, *, has_responded: bool = True) -> None:
         """Report the wait if a report is due. ``has_responded``: whether the host has responded to the last check."""
         elapsed = self._clock.now() - self.start
-        if self._progress is not None and elapsed >= self._next:
-            self._progress(f"waiting for {self._what}: {format_wait(elapsed)} of at most {format_limit(self._timeout)}")
-            self._next = _next_report_time(elapsed)
+        if self._progress is not None and elapsed >= self._next and (text := self._describe(elapsed, has_responded)):
+            self._progress(text)
+            self._next = (elapsed // REPORT_SECONDS + 1) * REPORT_SECONDS
+
+    def _describe(self, elapsed: float, has_responded: bool) -> str:
+        """Return the report, or an empty text for none. After its timeout, a wait only makes its last check."""
+        if elapsed >= self._timeout:
+            return ""
+        return f"waiting for {self._what}: {format_wait(elapsed)} of at most {format_limit(self._timeout)}"
 
 
 def wait_for[T](

@@ -51,10 +51,9 @@ def test_the_example_from_the_first_look_to_the_record(tmp_path: Path) -> None:
     numbered = {(step["index"] + 1, step["words"]) for step in plan["steps"]}
     told = re.findall(rf"^\d\d:\d\d \S+ +(\d+)/{len(numbered)} (.*)$", run.output, re.MULTILINE)
 
-    # For a move, the terminal also shows the reason. Of a restart, it says that none is needed.
+    # For a move, the terminal also shows the reason. A restart that is not needed has no line.
     assert {(int(number), words.partition(". ")[0]) for number, words in told} == {
-        (step["index"] + 1, f"{step['host']} needs no restart now" if step["step"] == "restart_host" else step["words"])
-        for step in plan["steps"]
+        (step["index"] + 1, step["words"]) for step in plan["steps"] if step["step"] != "restart_host"
     }
     assert {(step["index"] + 1, step["words"]) for step in run.record["steps"]} == numbered
     assert "User impact:" in run.output

@@ -27,12 +27,10 @@ def at(minutes: float) -> str:
     return f"{datetime.fromtimestamp(minutes * 60).astimezone():%H:%M}"
 
 
-def test_every_five_minutes_it_says_how_long_it_lasts_and_until_when() -> None:
+def test_every_ten_minutes_it_says_how_long_it_lasts_and_until_when() -> None:
     last = f"the run waits until {at(30)} at the latest"
     assert words(12, begun=True) == [
-        f"n1: the installer has been running for 5 min; it should finish at about {at(12)}",
         f"n1: the installer has been running for 10 min; it should finish at about {at(12)}",
-        f"n1: the installer has been running for 15 min (usually 12 min); {last}",
         f"n1: the installer has been running for 20 min (usually 12 min); {last}",
     ]
 
@@ -40,4 +38,4 @@ def test_every_five_minutes_it_says_how_long_it_lasts_and_until_when() -> None:
 def test_of_one_that_an_earlier_run_has_begun_the_end_is_not_known() -> None:
     first = words(12, begun=False)[0]
     until = f"the run waits until {at(30)} at the latest"
-    assert first == f"n1: the installer has been running for 5 min since this run started waiting; {until}"
+    assert first == f"n1: the installer has been running for 10 min since this run started waiting; {until}"

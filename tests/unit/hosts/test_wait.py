@@ -50,15 +50,21 @@ def test_wait_for_returns_the_probe_result_at_once() -> None:
     assert clock.time == 1000.0
 
 
-def test_progress_is_reported_at_growing_intervals() -> None:
+def test_progress_is_reported_after_a_minute_and_then_every_ten() -> None:
     clock, said = HandClock(), []
     with pytest.raises(WaitTimeout) as caught:
-        wait_for(lambda: None, what="the move", timeout=200, clock=clock, interval=10, progress=said.append)
-    assert said == [
-        f"waiting for the move: {words} of at most 3 min 20 s" for words in ("10 s", "30 s", "1 min", "2 min", "3 min")
-    ]
-    assert str(caught.value) == "timed out after 3 min 20 s waiting for the move"
-    assert clock.time == 1200.0
+        wait_for(lambda: None, what="the move", timeout=1500, clock=clock, interval=10, progress=said.append)
+    assert [line.split()[4] for line in said] == ["1", "10", "20"]
+    assert said[0] == "waiting for the move: 1 min of at most 25 min"
+    assert str(caught.value) == "timed out after 25 min waiting for the move"
+    assert clock.time == 2500.0
+
+
+def test_no_report_exceeds_the_timeout() -> None:
+    clock, said = HandClock(), []
+    with pytest.raises(WaitTimeout):
+        wait_for(lambda: clock.sleep(130), what="a drain", timeout=60, clock=clock, interval=10, progress=said.append)
+    assert said == []
 
 
 def test_a_long_wait_polls_less_often() -> None:

@@ -6,11 +6,8 @@
 
 from ...formats import run_clock
 from ...hosts.session import Session
-from ...hosts.wait import ProgressReporter
+from ...hosts.wait import REPORT_SECONDS, ProgressReporter
 from ...wording.durations import format_wait
-
-_SECONDS_BETWEEN_MESSAGES = 300.0
-"""Seconds between two messages: enough to see that nothing hangs, and few lines in a long run."""
 
 
 class InstallerProgress(ProgressReporter):
@@ -21,16 +18,12 @@ class InstallerProgress(ProgressReporter):
 
         ``starts_now``: it is starting now, and was not started by an earlier run.
         """
-        super().__init__("the installer", limit, session.clock, session.progress)
+        super().__init__("the installer", limit, session.clock, session.progress, quiet_seconds=REPORT_SECONDS)
         self._usual_seconds = minutes * 60 if starts_now else 0.0
-        self._next = _SECONDS_BETWEEN_MESSAGES
 
-    def report_if_due(self, *, has_responded: bool = True) -> None:
-        """Report the progress if a message is due, and if the host has responded."""
-        elapsed = self._clock.now() - self.start
-        if self._progress is None or elapsed < self._next or not has_responded:
-            return
-        self._next = (elapsed // _SECONDS_BETWEEN_MESSAGES + 1) * _SECONDS_BETWEEN_MESSAGES
+    def _describe(self, elapsed: float, has_responded: bool) -> str:
+        if not has_responded:
+            return ""
         running_time = format_wait(elapsed // 60 * 60)
         expected_end = f"the run waits until {self._clock_time(self._timeout)} at the latest"
         if elapsed < self._usual_seconds:
@@ -39,7 +32,7 @@ class InstallerProgress(ProgressReporter):
             running_time += f" (usually {format_wait(self._usual_seconds)})"
         else:
             running_time += " since this run started waiting"
-        self._progress(f"{self._what} has been running for {running_time}; {expected_end}")
+        return f"{self._what} has been running for {running_time}; {expected_end}"
 
     def _clock_time(self, seconds: float) -> str:
         return f"{run_clock.at(self.start + seconds):%H:%M}"
