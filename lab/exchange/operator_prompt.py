@@ -11,10 +11,10 @@ NOTE = "WAITING-FOR-OPERATOR.txt"
 _REPORT = re.compile(r"^\s*echo .*> *(C:\\\S+)\s*$", re.MULTILINE)
 #: The command that stops Exchange 5.5 before its Setup [V, Q235978], or a mail scanner.
 _STOP = re.compile(r'net stop (?:"([^"]+)"|(\S+)) /yes')
-#: The step for a Setup whose success the server cannot prove.
-_MARKS = re.compile(r"the run still waits, delete (\w:\\\S*\w(?: and \w:\\\S*\w)*)")
-#: The step with which he confirms a good Setup, whether or not the run waits.
-_CONFIRMATION = re.compile(r"confirm that: del (\w:\\\S+)")
+#: The command for a Setup whose success the server cannot prove. Release 2.0.0 has it in words.
+_MARKS = re.compile(r"the run still waits, (?:delete|confirm that[^:]*: del) (\w:\\\S*\w(?:(?: and)? \w:\\\S*\w)*)")
+#: The command with which he confirms a good Setup, whether or not the run waits.
+_CONFIRMATION = re.compile(r"(?<!still waits, )confirm that[^:]*: del((?: \w:\\\S+)+)")
 _OWNS_GROUP = re.compile(r"Begin only while \S+ owns the Exchange group")
 _PAUSED = re.compile(r"wait until the run has paused the service (\w+)")
 
@@ -66,12 +66,12 @@ class Prompt:
     def marks(self) -> list[str]:
         """The files that he deletes if the run still waits after a good Setup."""
         found = _MARKS.search(self._in_one_line)
-        return found[1].split(" and ") if found else []
+        return found[1].replace(" and ", " ").split() if found else []
 
     @property
     def confirmations(self) -> list[str]:
         """The files that he deletes after a good Setup."""
-        return _CONFIRMATION.findall(self._in_one_line)
+        return [file for files in _CONFIRMATION.findall(self._in_one_line) for file in files.split()]
 
     @property
     def _in_one_line(self) -> str:

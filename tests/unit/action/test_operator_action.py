@@ -25,6 +25,8 @@ class Shown:
     def display(self, text: str, **options: Any) -> None:
         self.calls.append((text, options))
 
+    warning = display
+
 
 @pytest.fixture
 def shown(monkeypatch: pytest.MonkeyPatch) -> Shown:
@@ -99,3 +101,21 @@ def test_nobody_can_answer_where_there_is_no_folder_to_write_to(
     assert desk.failure_file == ""
     assert desk.read_failure_report() is None
     desk.clear()
+
+
+@pytest.mark.parametrize(("mode", "counts"), [(0o644, True), (0o666, False)])
+def test_a_success_counts_only_if_nobody_else_can_have_reported_it(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, shown: Shown, mode: int, counts: bool
+) -> None:
+    desk = terminal(monkeypatch, tmp_path)
+    [path] = [Path(part) for part in shlex.split(desk.success_file("sp2"))]
+    assert not desk.has_success_report("sp2")
+
+    path.touch()
+    path.chmod(mode)
+    assert desk.has_success_report("sp2") is counts
+    assert not desk.has_success_report("hotfix")
+    assert any("confirms nothing" in text for text, unused in shown.calls) is not counts
+
+    desk.clear_success_report("sp2")
+    assert not path.exists()

@@ -6,18 +6,21 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.operator_call import (
     WAITING_FILE,
-    Call,
     OperatorCalled,
     OperatorOptions,
     ServerLost,
     format_deadline,
+    forward_late_success_reports,
     wait_for_operator,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.prompt_memory import open_prompts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.prompt_text import Call
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.caller import Caller
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.deadline import Deadline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
@@ -42,6 +45,8 @@ CALL = Call(
     reaction_to_failure="serves what there was before, and stops",
     remedy="Make the tea by hand, then start again.",
 )
+CONFIRMATION = r"C:\WINDOWS\mailops\confirm-tea.txt"
+CALL_TO_CONFIRM = replace(CALL, success_files={"tea": [CONFIRMATION]})
 
 
 class Desk:
@@ -52,6 +57,7 @@ class Desk:
     def __init__(self) -> None:
         self.shown: list[tuple[bool, str]] = []
         self.answer: str | None = "of an earlier call"
+        self.confirmed: set[str] = set()
 
     def show(self, lines: Sequence[str], *, again: bool) -> None:
         self.shown.append((again, "\n".join(lines)))
@@ -61,6 +67,15 @@ class Desk:
 
     def clear(self) -> None:
         self.answer = None
+
+    def success_file(self, key: str) -> str:
+        return f"/srv/record/succeeded-mbx1-{key}.txt"
+
+    def has_success_report(self, key: str) -> bool:
+        return key in self.confirmed
+
+    def clear_success_report(self, key: str) -> None:
+        self.confirmed.discard(key)
 
 
 @pytest.fixture
@@ -195,12 +210,12 @@ def test_a_manual_step_times_out_without_an_operator(session: LabSession) -> Non
     with pytest.raises(WaitTimeout) as caught:
         wait_for_operator(session, CALL, FOLDER, lambda: None, Deadline(session, 3600), OperatorOptions(desk))
     assert caught.value.remedy == CALL.remedy
-    assert [again for again, unused in desk.shown] == [False, True, True, True]
+    assert [again for again, unused in desk.shown] == [False, True]
     reminder = desk.shown[-1][1]
-    assert reminder.startswith("Still waiting. If this is under way, do nothing.")
+    assert reminder.startswith("Still waiting at MBX1 for an operator to make the tea. If this is under way")
     assert "is needed" not in reminder
     assert all(step in reminder for step in CALL.steps)
-    assert re.search(r"until .*, 1[45] min from now", desk.shown[-1][1])
+    assert re.search(r"until .*, (29|30) min from now", desk.shown[-1][1])
     assert left(session) == []
 
 
@@ -262,3 +277,96 @@ def test_a_job_warns_against_cancelling_it(session: LabSession, in_awx: bool) ->
 def test_the_operator_is_told_to_stay_for_a_later_step(session: LabSession, later_step: str) -> None:
     text = prompt(session, OperatorOptions(wait=False, find_later_step=lambda: later_step))
     assert ("3. Stay:" in text and later_step in text) is bool(later_step)
+
+
+def show_prompt(session: LabSession, call: Call, desk: Desk) -> list[str]:
+    """Call an operator without waiting, and return the lines at the terminal."""
+    session.make_dir(FOLDER)
+    session.write_text(CONFIRMATION, ["open"])
+    with pytest.raises(OperatorCalled):
+        wait_for_operator(
+            session, call, FOLDER, lambda: None, Deadline(session, 3600), OperatorOptions(desk, wait=False)
+        )
+    return desk.shown[-1][1].splitlines()
+
+
+def test_a_prompt_ends_with_the_commands_for_success_and_failure(session: LabSession) -> None:
+    assert show_prompt(session, CALL_TO_CONFIRM, Desk())[-6:] == [
+        "If Setup has ended without an error, confirm that on MBX1, or on the control node:",
+        f"    del {CONFIRMATION}",
+        "    touch /srv/record/succeeded-mbx1-tea.txt",
+        "If it has failed, report that at a command prompt, with the error in place of REASON:",
+        f"    echo REASON > {FAILED_FILE}",
+        "    echo REASON > /srv/record/failed-mbx1.txt",
+    ]
+
+
+def test_a_success_that_the_run_can_read_has_no_command(session: LabSession) -> None:
+    lines = show_prompt(session, CALL, Desk())
+    assert lines[-4] == "If it succeeds, do nothing: the run detects that."
+    assert [line.split()[0] for line in lines if line.startswith(" ")] == ["echo", "echo"]
+
+
+def test_an_operator_can_confirm_on_the_control_node(session: LabSession) -> None:
+    desk = Desk()
+    show_prompt(session, CALL_TO_CONFIRM, desk)
+    session.world.clock.after(120, lambda: desk.confirmed.add("tea"))
+
+    def is_confirmed() -> bool | None:
+        return session.read_text(CONFIRMATION) is None or None
+
+    options = OperatorOptions(desk, call=False)
+    assert wait_for_operator(session, CALL_TO_CONFIRM, FOLDER, is_confirmed, Deadline(session, 3600), options)
+    assert desk.confirmed == set()
+
+
+@pytest.mark.parametrize(
+    ("call", "is_early", "counts"),
+    [
+        pytest.param(CALL_TO_CONFIRM, False, True, id="after the wait"),
+        pytest.param(CALL_TO_CONFIRM, True, False, id="before the prompt"),
+        pytest.param(CALL, False, False, id="not asked for in this run"),
+        pytest.param(replace(CALL_TO_CONFIRM, confirms_only_in_wait=True), False, False, id="a mark after the wait"),
+    ],
+)
+def test_which_confirmation_on_the_control_node_counts(
+    session: LabSession, call: Call, is_early: bool, counts: bool
+) -> None:
+    desk = Desk()
+    if is_early:
+        desk.confirmed.add("tea")
+    show_prompt(session, call, desk)
+    if not is_early:
+        desk.confirmed.add("tea")
+
+    forward_late_success_reports(session, desk)
+    assert (session.read_text(CONFIRMATION) is None) is counts
+
+
+def test_the_same_prompt_for_another_server_shows_what_differs_and_every_warning(session: LabSession) -> None:
+    def call_at(computer: str, pot: str) -> Call:
+        routine = (f"Log on to {computer}.", f"Take the {pot} pot.")
+        return replace(CALL, computer=computer, steps=(*routine, "Never let it boil over."), routine=routine)
+
+    desk = Desk()
+    first = show_prompt(session, call_at("MBX1", "red"), desk)
+    second = show_prompt(session, call_at("MBX2", "blue"), desk)
+
+    assert first[2:5] == ["1. Log on to MBX1.", "2. Take the red pot.", "3. Never let it boil over."]
+    assert second[1:6] == [
+        CALL.user_impact,
+        "2. Take the blue pot.",
+        "3. Never let it boil over.",
+        *CALL.troubleshooting,
+        f"The rest is as before: see {FOLDER}\\{WAITING_FILE}",
+    ]
+    assert "1. Log on to MBX2." in (session.read_text(f"{FOLDER}\\{WAITING_FILE}") or "")
+
+
+def test_the_run_knows_which_prompt_is_open(session: LabSession) -> None:
+    desk = Desk()
+    show_prompt(session, CALL, desk)
+    assert open_prompts(session.run_facts, [session.host, "n1"]) == ["an operator at MBX1 to make the tea"]
+
+    wait_for_operator(session, CALL, FOLDER, lambda: True, Deadline(session, 3600), OperatorOptions(desk, call=False))
+    assert open_prompts(session.run_facts, [session.host]) == []

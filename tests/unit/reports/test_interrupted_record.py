@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.interruption import interruption_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.saved_records import read_record
@@ -133,3 +134,25 @@ def test_the_checks_that_refuse_a_rerun_are_not_folded_away(plan: Any, installat
     page = page_after_rerun(plan, interrupted(plan, installation), [{**ALARMING, "result": "failed"}], is_refused=True)
     assert CLEAN["observed"] in unfolded(page)
     assert ALARMING["observed"] in unfolded(page)
+
+
+@pytest.mark.parametrize("busy", ["nobody", "the server", "another member"])
+def test_only_a_step_that_may_have_begun_causes_doubt(plan: Any, busy: str) -> None:
+    move = next(step for step in plan["steps"] if step["step"] == "move_database")
+    (other,) = plan["turns"].keys() - {move["host"]}
+    record = run_until(plan, move["index"])
+    record.cut_off(at(30), in_a_step={"nobody": [], "the server": [move["host"]], "another member": [other]}[busy])
+    made = record.to_dict()
+
+    assert any("not_known" in database for database in made["databases"].values()) is (busy != "nobody")
+    assert interruption_lines(made)[-1].startswith("  Mail is available" if busy == "nobody" else "  Mail may be")
+
+
+def test_an_open_prompt_is_named_beside_another_problem(plan: Any, installation: Any) -> None:
+    record = run_until(plan, installation["index"])
+    record.task_failed("other", "A hook has failed.")
+    record.cut_off(at(30), in_a_step=[], awaited=["an operator at EX1 to run Setup"])
+    assert [problem["what"] for problem in record.to_dict()["problems"]] == [
+        "A hook has failed.",
+        "The run was interrupted while it waited for an operator at EX1 to run Setup.",
+    ]

@@ -18,6 +18,7 @@ from typing import Any, NoReturn
 from ansible import constants
 from ansible.utils.display import Display
 
+from ...exchange.installer import prompt_memory
 from ...exchange.installer.operator_call import CallData, NoOperatorNeeded, OperatorCalled, OperatorOptions
 from ...files import atomic_files, limits
 from ...files.text import decode
@@ -49,14 +50,14 @@ class Terminal:
         """``host``: its name in the inventory. ``hide`` removes secrets from the output."""
         self._host = host
         self._hide = hide
-        self._file = _failure_file(host)
+        self._file = _answer_file(f"failed-{host}")
         self.failure_file = shlex.quote(str(self._file)) if self._file else ""
 
     def show(self, lines: Sequence[str], *, again: bool) -> None:
         """Show the lines in a frame, and ring the bell the first time."""
         frame = "*" * WIDTH
         text = "\n".join(folded for line in lines for folded in _wrap_line(line))
-        show(display, f"\n{frame}\n{self._hide(text)}\n{frame}\n", color=_COLOUR)
+        show(display, f"{frame}\n{self._hide(text)}\n{frame}", color=_COLOUR)
         if TERMINAL and not again:
             show(display, "\a", screen_only=True, newline=False)
 
@@ -75,9 +76,36 @@ class Terminal:
 
     def clear(self) -> None:
         """Remove the failure file."""
-        if self._file is not None:
-            with contextlib.suppress(OSError):
-                self._file.unlink(missing_ok=True)
+        _remove(self._file)
+
+    def success_file(self, key: str) -> str:
+        """Return the file that confirms the Setup of an update, quoted for a shell. Empty if there can be none."""
+        file = self._success_path(key)
+        return shlex.quote(str(file)) if file else ""
+
+    def has_success_report(self, key: str) -> bool:
+        """Return whether that file exists. Others may be able to write into the folder, so theirs does not count."""
+        file = self._success_path(key)
+        try:
+            is_trusted = file is not None and atomic_files.read(file, limits.TEXT)[1]
+        except FileNotFoundError:
+            return False
+        except OSError:
+            is_trusted = False
+        if file and not is_trusted:
+            # Ansible shows a warning only once.
+            display.warning(
+                f"{file} confirms nothing, because another account owns it or can change it. Create it as the user who"
+                f" runs the playbook, or confirm Setup on {self._host}."
+            )
+        return is_trusted
+
+    def clear_success_report(self, key: str) -> None:
+        """Remove that file."""
+        _remove(self._success_path(key))
+
+    def _success_path(self, key: str) -> Path | None:
+        return _answer_file(f"succeeded-{self._host}-{key}")
 
 
 class OperatorAction(HostAction):
@@ -145,24 +173,36 @@ class OperatorAction(HostAction):
 
     def _perform_or_preview(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         try:
-            return super()._perform_or_preview(session, options)
+            result = super()._perform_or_preview(session, options)
         except NoOperatorNeeded:
             return {"call": None, "msg": "No operator is needed."}
         except OperatorCalled as called:
             call = called.call
             return {"call": call, "msg": f"An operator is asked to {call['task']} at {call['computer']}."}
+        except Exception:
+            prompt_memory.mark_as_closed(session.run_facts, session.host)
+            raise
+        # The operator may have finished before this task had to wait.
+        prompt_memory.mark_as_closed(session.run_facts, session.host)
+        return result
 
 
-def _failure_file(host: str) -> Path | None:
-    """Return the file next to the change record that reports a failure, or None if nobody can write there."""
+def _answer_file(name: str) -> Path | None:
+    """Return a file next to the change record for an operator's answer, or None if nobody can write there."""
     try:
         folder = record_folder()
     except Refused:
         return None
     if not folder.is_dir() or UNDER_AWX:
         return None
-    safe_name = re.sub(r"[^A-Za-z0-9._-]", "_", host)
-    return folder / f"failed-{safe_name}.txt"
+    safe_name = re.sub(r"[^A-Za-z0-9._-]", "_", name)
+    return folder / f"{safe_name}.txt"
+
+
+def _remove(file: Path | None) -> None:
+    if file is not None:
+        with contextlib.suppress(OSError):
+            file.unlink(missing_ok=True)
 
 
 def _wrap_line(line: str) -> list[str]:

@@ -13,6 +13,7 @@ from .task_results import (
 )
 
 _WINDOWS_UPDATE = "ansible.windows.win_updates"
+_STEP_VARIABLES = frozenset({"exchange_roll_steps", "exchange_roll_step"})
 
 
 class RunningTasks:
@@ -27,10 +28,14 @@ class RunningTasks:
         self._installing: dict[str, str] = {}
         # Leaving a pool may take several tasks, so this outlasts them. The record knows whether the step has ended.
         self._draining: dict[str, str] = {}
+        self._running: set[str] = set()
+        self._last_tasks: dict[str, Any] = {}
 
     def started(self, host: str, task: Any, at: str) -> None:
         """Save what a task does. Ansible also starts the tasks that it then skips."""
         self.ended(host)
+        self._running.add(host)
+        self._last_tasks[host] = task
         if action_of(task).startswith((COLLECTION, _WINDOWS_UPDATE)):
             self.busy_hosts.add(host)
         action = collection_action_of(task)
@@ -53,8 +58,17 @@ class RunningTasks:
     def ended(self, host: str) -> None:
         """Forget the task of a host."""
         self.busy_hosts.discard(host)
+        self._running.discard(host)
         self._entering_maintenance.pop(host, None)
         self._installing.pop(host, None)
+
+    def hosts_in_a_step(self) -> set[str]:
+        """Return the hosts on which a step may be in progress. It is one task, or all tasks of an included file."""
+        return {
+            host
+            for host, task in self._last_tasks.items()
+            if (host in self._running and "step" in task.args) or not _STEP_VARIABLES.isdisjoint(task.get_vars())
+        }
 
     def cut_off(self, record: Record) -> None:
         """Add to a record what the tasks may have done already."""

@@ -60,13 +60,8 @@ def forget(session: Session, key: str) -> None:
         session.delete(path(session, key))
 
 
-def describe_step(file: str, setup: str = "Setup") -> str:
-    """Return the step of a prompt with which the operator confirms a success."""
-    return f"Only if {setup} has ended without an error, confirm that: del {file}"
-
-
 def announce(session: Session, key: str, title: str) -> None:
     """Tell the operator that a Setup has left no proof, unless he has confirmed it already."""
     if is_open(session, key):
-        step = describe_step(path(session, key))
-        session.progress(f"nothing proves yet that Setup for {title} has succeeded. {step}")
+        session.progress(f"nothing proves yet that Setup for {title} has succeeded. If it has, confirm that:")
+        session.progress(f"del {path(session, key)}")

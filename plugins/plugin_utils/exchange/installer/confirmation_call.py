@@ -15,13 +15,14 @@ from ...updates.kinds import kind_of
 from ..servers.exchange_info import read_exchange
 from . import confirmation, install, unfinished_setups
 from .operator_call import (
-    Call,
     OperatorOptions,
     forget_reports,
+    forward_late_success_reports,
     read_failure_report,
     wait_for_operator,
     withdraw_call,
 )
+from .prompt_text import Call
 
 
 def ask(
@@ -33,6 +34,7 @@ def ask(
     only_service_pack: bool = False,
 ) -> list[UnconfirmedSetup]:
     """Wait until each such Setup is confirmed, and return those that were not yet. Raises as ``wait_for_operator``."""
+    forward_late_success_reports(session, options.terminal)
     exchange = read_exchange(session)
     shown = unfinished_setups.shown_updates(exchange, catalogue)
     unfinished_setups.add_to(session, exchange, catalogue, {})
@@ -83,15 +85,17 @@ def _still_open(session: Session, setups: Sequence[UnconfirmedSetup]) -> list[Un
 
 
 def _describe_call(computer: str, setups: Sequence[UnconfirmedSetup]) -> Call:
-    steps = [f"Log on to {computer}. It shows the new version, but Setup may write that before it is complete."]
-    steps += [confirmation.describe_step(setup["file"], f"Setup for {setup['title']}") for setup in setups]
+    advice = ["If Setup broke off, or nobody has seen its end, report a failure."]
+    if len(setups) > 1:
+        advice.append("If only some have succeeded, name only their files in the command, and then report a failure.")
     return Call(
         about=("confirm", setups[0]["key"]),
         computer=computer,
         task=f"confirm the success of Setup for {' and '.join(setup['title'] for setup in setups)}",
-        steps=steps,
-        troubleshooting=["If Setup broke off, or nobody has seen its end, report a failure. Setup is then repeated."],
-        reaction_to_failure="counts what you have not confirmed as unfinished, and stops",
+        steps=[f"Find out how Setup has ended on {computer}. It may write its new version before it is complete."],
+        troubleshooting=advice,
+        success_files={setup["key"]: [setup["file"]] for setup in setups},
+        reaction_to_failure="stops, and each Setup that you have not confirmed has to be repeated",
         remedy=" ".join(describe_unconfirmed_setup(setup)[1] for setup in setups),
     )
 

@@ -32,7 +32,8 @@ from ...updates.setup_log import LOG_PATH, read_setup_log
 from ..directory.ldap_errors import DirectoryError
 from . import medium
 from .cumulative_progress import SetupProgress
-from .operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator, withdraw_call
+from .operator_call import OperatorOptions, stop_if_call_only, wait_for_operator, withdraw_call
+from .prompt_text import Call
 from .setup_job import SetupJob
 from .setup_troubles import explain, next_attempt_advice, phrases
 

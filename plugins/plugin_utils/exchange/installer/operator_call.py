@@ -3,13 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""Calls for an operator at a server, for work that only a person can do, and the wait for its result.
 
-The call says what to do and where, what users miss meanwhile, what to do if it goes wrong, and how long the run waits.
-It is shown on the terminal, and on the server itself in ``WAITING-FOR-OPERATOR.txt``. An operator whose attempt fails
-reports that in a file on the server or next to the change record. Then the run stops waiting.
+The call is shown on the terminal, and on the server itself in ``WAITING-FOR-OPERATOR.txt``. The operator answers with a
+file on the server or next to the change record. If he reports a failure, the run stops waiting.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from typing import NotRequired, Protocol, TypedDict
 
 from ...formats import run_clock
@@ -21,8 +20,11 @@ from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...hosts.timeouts import at_least
+from ...hosts.wait import REPORT_SECONDS
 from ...wording.durations import format_wait
+from . import prompt_memory
 from .preparations import MailStaysOffline, Preparations
+from .prompt_text import AnswerFiles, Call, prompt_lines
 
 WAITING_FILE = "WAITING-FOR-OPERATOR.txt"
 FAILED_FILE = "FAILED.txt"
@@ -31,39 +33,11 @@ _FAILED_FILES = (FAILED_FILE, f"{FAILED_FILE}.txt", FAILED_FILE.removesuffix(".t
 """Explorer hides the extension of a file, and Notepad appends its own."""
 _STEADY_SECONDS = 300.0
 """How long a caller's own interval stays as short as it is. An operator who is at hand has finished by then."""
-REMINDER_SECONDS = 900.0
+REMINDER_SECONDS = 1800.0
 """Seconds after which the call is repeated, for operators who come to the terminal later."""
 _LATE_SECONDS = 90.0
 """A response that takes longer may come from a host that has restarted, because a session repeats a lost reading."""
 _DO_NOT_CANCEL = "Do not cancel the job: Cancel restores nothing. To give up this step, report a failure (see below)."
-
-
-@dataclass(frozen=True)
-class Call:
-    """Work that an operator is asked to do."""
-
-    about: tuple[str, str]
-    """Kind and subject of the call, for the first line of the file on the server: ``setup: exchange2003-sp2``."""
-    computer: str
-    """Name of the server."""
-    task: str
-    """The work, as an infinitive."""
-    steps: Sequence[str]
-    """How to do it."""
-    remedy: str
-    """Advice if no operator came."""
-    reaction_to_failure: str
-    """Reaction of the collection's playbooks to a failure, as the end of a sentence: "the run ..."."""
-    user_impact: str = ""
-    """Outage for users until then, as a sentence."""
-    paths: Mapping[str, str] = field(default_factory=dict)
-    """Paths and similar values by name."""
-    troubleshooting: Sequence[str] = ()
-    """Advice if something is not as expected."""
-    caution: str = ""
-    """A sentence that follows the deadline."""
-    work: str = "Setup"
-    """What the operator starts, as the subject of a sentence."""
 
 
 class CallData(TypedDict):
@@ -101,6 +75,15 @@ class OperatorTerminal(Protocol):
     def clear(self) -> None:
         """Remove that file."""
 
+    def success_file(self, key: str) -> str:
+        """Return the file with which an operator there confirms the Setup of an update, or "" if there is none."""
+
+    def has_success_report(self, key: str) -> bool:
+        """Return whether an operator has created that file."""
+
+    def clear_success_report(self, key: str) -> None:
+        """Remove that file."""
+
 
 class OperatorCalled(Exception):
     """An operator has been called, and the caller does not want to wait. ``call`` contains the details."""
@@ -119,7 +102,7 @@ class NoOperatorNeeded(Exception):
 
 
 class ProgressTerminal:
-    """Terminal that only shows progress messages, one for each line, and cannot report a failure."""
+    """Terminal that only shows progress messages, one for each line, and takes no answer."""
 
     failure_file = ""
 
@@ -131,13 +114,23 @@ class ProgressTerminal:
         if again:
             return
         for line in lines:
-            if line:
-                self._session.progress(line.strip())
+            self._session.progress(line.strip())
 
     def read_failure_report(self) -> None:
         """Return None, because no failure can be reported."""
 
     def clear(self) -> None:
+        """Do nothing."""
+
+    def success_file(self, key: str) -> str:
+        """Return an empty text, because no success can be reported."""
+        return ""
+
+    def has_success_report(self, key: str) -> bool:
+        """Return False."""
+        return False
+
+    def clear_success_report(self, key: str) -> None:
         """Do nothing."""
 
 
@@ -191,15 +184,29 @@ def wait_for_operator[T](
     call = _for_caller(call, session.caller, operator_options)
     terminal = operator_options.terminal or ProgressTerminal(session)
     waiting_file = f"{folder}\\{WAITING_FILE}"
-    report_files = (session.run_path(FAILED_FILE), terminal.failure_file)
-    lines = call_lines(call, format_deadline(limit, session.clock.now()), report_files)
+    success_files = " ".join(filter(None, map(terminal.success_file, call.success_files)))
+    answers = AnswerFiles(session.run_path(FAILED_FILE), terminal.failure_file, success_files)
+    lines = prompt_lines(call, format_deadline(limit, session.clock.now()), answers)
+
+    def show(*, again: bool) -> None:
+        known = prompt_memory.mark_as_shown(session.run_facts, call)
+        deadline = format_deadline(limit, session.clock.now())
+        terminal.show(
+            prompt_lines(call, deadline, answers, again=again, known=known, whole_text=waiting_file), again=again
+        )
+
+    prompt_memory.mark_as_open(session.run_facts, session.host, call)
     if operator_options.call:
         if not keeps_files:
             # Reports on an earlier call say nothing about this one.
             forget_reports(session, terminal)
+        for key in call.success_files:
+            terminal.clear_success_report(key)
+        if not call.confirms_only_in_wait:
+            prompt_memory.save_success_files(session.run_facts, session.host, call.success_files)
         session.make_dir(folder)
         session.write_text(waiting_file, [*_header_lines(call), "", *lines])
-        terminal.show(lines, again=False)
+        show(again=False)
     if not operator_options.wait:
         raise OperatorCalled(_call_data(call, format_deadline(limit, session.clock.now()), lines, waiting_file))
     shown_at = session.clock.now()
@@ -218,6 +225,7 @@ def wait_for_operator[T](
     def read_status() -> T | None:
         nonlocal shown_at, answered_at
         try:
+            _forward_success_reports(session, terminal, call.success_files)
             proof = find_proof()
             if proof is None:
                 check_host()
@@ -241,7 +249,7 @@ def wait_for_operator[T](
 
         if proof is None and session.clock.now() - shown_at >= REMINDER_SECONDS and limit.remaining_seconds > 60:
             shown_at = session.clock.now()
-            terminal.show(call_lines(call, format_deadline(limit, shown_at), report_files, again=True), again=True)
+            show(again=True)
         return proof
 
     what = f"an operator to {call.task}"
@@ -251,7 +259,7 @@ def wait_for_operator[T](
             read_status,
             what=what,
             timeout=limit.seconds,
-            reporter=limit.reporter(what),
+            reporter=limit.reporter(what, quiet_seconds=REPORT_SECONDS),
             tolerate=(*CONNECTION_ERRORS, *tolerate),
             interval=interval,
             next_pause=lambda: interval if session.clock.now() < steady_until else None,
@@ -259,6 +267,7 @@ def wait_for_operator[T](
         if programs:
             _wait_for_programs(session, programs, limit)
             _raise_if_reported_failed(session, terminal, call)
+        prompt_memory.mark_as_closed(session.run_facts, session.host)
         return proof
     except WaitTimeout as error:
         raise_if_lost(error, call.computer, call.task, call.work)
@@ -315,32 +324,6 @@ def format_deadline(limit: Deadline, now: float) -> str:
     return f"{moment:%H:%M} ({run_clock.zone_name(moment)}), {format_wait(remaining_minutes * 60)} from now"
 
 
-def call_lines(call: Call, deadline: str, report_files: tuple[str, str], *, again: bool = False) -> list[str]:
-    """Return the call as lines, for the terminal and for the file on the server.
-
-    ``report_files``: where an operator can report a failure: on the server, and on the control node ("" for none).
-    ``again``: as a reminder. The run does not know whether the work has begun.
-    """
-    on_server, on_control_node = report_files
-    if again:
-        lines = ["Still waiting. If this is under way, do nothing.", f"Asked for at {call.computer}: {call.task}."]
-    else:
-        lines = [f"An operator is needed at {call.computer}: {call.task}."]
-    if call.user_impact:
-        lines.append(call.user_impact)
-    lines.append("")
-    lines += [f"{number}. {step}" for number, step in enumerate(call.steps, 1)]
-    if call.troubleshooting:
-        lines += ["", *call.troubleshooting]
-    lines += ["", f"If it fails, report the failure. The run then {call.reaction_to_failure}."]
-    lines.append(f"Replace REASON with the error in a few words. Type this at a command prompt on {call.computer}:")
-    lines.append(f"    echo REASON > {on_server}")
-    if on_control_node:
-        lines += ["or on the computer where the playbook runs:", f"    echo REASON > {on_control_node}"]
-    lines += ["", f"The run detects when you are done. It waits until {deadline}."]
-    return [*lines, call.caution] if call.caution else lines
-
-
 def _header_lines(call: Call) -> list[str]:
     """Return the lines of the file that programs may read."""
     kind, subject = call.about
@@ -349,11 +332,15 @@ def _header_lines(call: Call) -> list[str]:
 
 
 def _call_data(call: Call, until: str, text: list[str], file: str) -> CallData:
+    steps = list(call.steps)
+    if call.success_command:
+        # A site may make its own message of the steps.
+        steps.append(f"Only if {call.success_condition}, confirm that: {call.success_command}")
     return {
         "computer": call.computer,
         "task": call.task,
         "away": call.user_impact,
-        "steps": list(call.steps),
+        "steps": steps,
         "trouble": list(call.troubleshooting),
         "given": dict(call.paths),
         "until": until,
@@ -368,6 +355,23 @@ def read_failure_report(session: Session, terminal: OperatorTerminal | None) -> 
     if report is not None:
         return report
     return next(iter(_read_trusted_files(session, _failure_files(session)).values()), None)
+
+
+def forward_late_success_reports(session: Session, terminal: OperatorTerminal | None) -> None:
+    """Take the answers that an operator has given at the terminal after the wait. Only this run's prompts count."""
+    if terminal:
+        _forward_success_reports(session, terminal, prompt_memory.load_success_files(session.run_facts, session.host))
+
+
+def _forward_success_reports(
+    session: Session, terminal: OperatorTerminal, success_files: Mapping[str, Sequence[str]]
+) -> None:
+    """Delete on the host the files of each Setup that an operator has confirmed at the terminal."""
+    for key, files in success_files.items():
+        if terminal.has_success_report(key):
+            for path in _read_trusted_files(session, files):
+                session.delete(path)
+            terminal.clear_success_report(key)
 
 
 def forget_reports(session: Session, terminal: OperatorTerminal | None) -> None:

@@ -10,10 +10,9 @@ from ...formats.host import Exchange
 from ...hosts.caller import Caller
 from ...hosts.errors import CommandFailed
 from ...hosts.session import Session
-from . import confirmation
 from .installer import Installer
-from .operator_call import Call
 from .outcome import missing_key_advice
+from .prompt_text import Call
 
 # V: Microsoft's support page owa-stops-working-after-update
 _ELEVATION_STEP = (
@@ -33,6 +32,7 @@ _NEVER_IGNORE = (
 # V: KB 328839
 _DO_NOT_MOVE = "Do not move the Exchange group until both nodes have the service pack."
 _STOP_SCANNER_STEP = "Stop the mail scanner right before Setup, because it holds files that Setup replaces."
+_FILE_MAY_BE_GONE = "If del (see below) finds no file, Setup has logged its success, and nothing is left to confirm."
 _DO_NOT_RESTART = "Do not restart this node before Setup."
 # V: Q191013, Q198347, Q241757 for Exchange 5.5. R for Exchange 2003.
 _KNOWN_ARCHIVE = re.compile(r"(SP\d_55\w\w|E3SP\d[A-Z]{3})\.EXE", re.IGNORECASE)
@@ -79,6 +79,7 @@ def describe_call(
     steps = [f"Log on to {computer} as {rights}. {advice}".strip()]
     if before["clustered"]:
         steps[0] += f" {_DO_NOT_RESTART}"
+    routine = [] if advice or before["clustered"] else [steps[0]]
     if not package and not _may_be_on_server(session, location):
         steps.append(f"The package is not on {computer}. Have it ready there before you go on, for example on a CD.")
     *unpacking, run_setup = _steps_with_package(installer, location)
@@ -90,16 +91,17 @@ def describe_call(
         steps += [_STOP_SCANNER_STEP, *(f'net stop "{name}" /yes' for name in scanners)]
     if installer.kind.needs_elevated_prompt:
         steps.append(_ELEVATION_STEP)
-    steps.append(run_setup)
-    steps.append(f"Answer No if it asks for a restart. {_who_restarts(installer, session.caller)}")
-    if marks:
-        steps.append(f"If Setup has ended without an error and the run still waits, delete {' and '.join(marks)}.")
-    elif confirmation_file:
-        steps.append(f"{confirmation.describe_step(confirmation_file)} (It is gone if Setup has logged its success.)")
+    answer_no = f"Answer No if it asks for a restart. {_who_restarts(installer, session.caller)}"
+    steps += [run_setup, answer_no]
+    routine += [*unpacking, run_setup, answer_no]
 
+    success_files = list(marks) or list(filter(None, [confirmation_file]))
     warnings = [_NEVER_IGNORE] if is_exchange_55 else []
     if is_exchange_55 and installer.kind.is_service_pack and before["clustered"]:
         warnings.append(_DO_NOT_MOVE)
+    if success_files and not marks:
+        warnings.append(_FILE_MAY_BE_GONE)
+        routine.append(_FILE_MAY_BE_GONE)
     # Only the role exchange55_server starts Exchange again after a failed Setup.
     restores_exchange = is_exchange_55 and installer.kind.is_service_pack and not before["clustered"]
     restored = "ran before Setup" if restores_exchange else "it stopped for Setup"
@@ -113,7 +115,10 @@ def describe_call(
         troubleshooting=warnings,
         reaction_to_failure=f"starts the services that {restored}, and stops",
         remedy=f"Have an operator available, and try again. {_advice_after_success(installer, marks)}".strip(),
-        caution="Do not begin after that time, nor on a server that has no prompt of its own.",
+        caution="Do not begin later, nor on a server without a prompt.",
+        success_files={installer.key: success_files} if success_files else {},
+        confirms_only_in_wait=bool(marks),
+        routine=routine,
     )
 
 

@@ -7,22 +7,33 @@
 from collections.abc import Collection, Mapping, Sequence
 
 from ...rolling.data_format import Plan, Step
+from ...wording.lists import summarise_names
 from ..data_format import ChangeRecord, RecordedStep
+from ..mail import current_mail_tests, has_failed_mail_test
 from ..plan.schedule import turn_steps
 from ..recorded_steps import step_from_result
+from ..service_gaps import OUTAGE_KINDS
+from .unknowns import is_in_doubt
+
+
+def find_hosts_between_steps(plan: Plan, in_a_step: Collection[str]) -> set[str]:
+    """Return the servers whose next step has not begun. A member of a DAG or cluster may carry out another's step."""
+    group_by_host = {step["host"]: step["cluster"] for step in plan["steps"]} | plan["clusters"] | plan["members"]
+    busy_groups = {group_by_host.get(host) for host in in_a_step} - {None}
+    return {host for host, group in group_by_host.items() if host not in in_a_step and group not in busy_groups}
 
 
 def find_unfinished_steps(
-    plan: Plan, taken: Sequence[RecordedStep], *, installing: Mapping[str, str], failed: Collection[str], until: str
+    plan: Plan, taken: Sequence[RecordedStep], *, installing: Mapping[str, str], idle: Collection[str], until: str
 ) -> list[RecordedStep]:
     """Return, for each server whose update is in progress, the step whose result is awaited.
 
-    installing: server -> when its current task, an installation, began. failed: the servers with a problem.
+    installing: server -> when its current task, an installation, began. idle: the servers without a step.
     """
     taken_by_index = {step.get("index"): step for step in taken}
     unfinished = []
     for host, turn in plan["turns"].items():
-        if host in failed:
+        if host in idle:
             continue
         steps = turn_steps(turn)
         last = next(
@@ -50,7 +61,7 @@ def _without_result(planned: Step, started: str, until: str) -> RecordedStep:
 
 
 def interruption_lines(record: ChangeRecord, busy_hosts: Collection[str] | None = None) -> list[str]:
-    """Return the step at which the update of each server was cut off.
+    """Return the step at which the update of each server was cut off, and whether users have mail.
 
     busy_hosts: if Ansible itself has ended the run, the servers on which a step was running. None after an interrupt.
     """
@@ -59,4 +70,18 @@ def interruption_lines(record: ChangeRecord, busy_hosts: Collection[str] | None 
     lines = [f"  {label} step {step['index'] + 1}: {step['words']}." for step in steps]
     if any(busy_hosts is None or step["host"] in busy_hosts for step in steps):
         lines.append("  An installation or restart in progress continues on the server. The next run waits for it.")
-    return lines
+    return [*lines, *_mail_lines(record)]
+
+
+def _mail_lines(record: ChangeRecord) -> list[str]:
+    """Return whether users have mail. The summary has named those who have none."""
+    if not record["digest"] or record["no_mail"] or has_failed_mail_test(current_mail_tests(record)):
+        return []
+    entries = [(name, entry) for kind in OUTAGE_KINDS for name, entry in record[kind].items()]
+    servers = record["observed"]["servers"].values() if record["observed"] else ()
+    is_in_a_step = any(server["next_steps"] for server in servers)
+    doubtful = [name for name, entry in entries if is_in_a_step and is_in_doubt(entry)]
+    doubtful += [*record["unreachable"], *record["dismounted"]]
+    if doubtful:
+        return [f"  Mail may be unavailable: check {summarise_names(doubtful)}."]
+    return ["  Mail is available, as far as the run has seen."]

@@ -68,11 +68,13 @@ class Observer:
         gaps: Mapping[str, Sequence[Gap]],
         service_steps: Sequence[RecordedStep],
         until: str,
+        between_steps: Collection[str],
         lasting_tasks: list[FollowUp],
     ) -> Observed:
         """Return the observations of a run.
 
         gaps: the outages by its planned steps. service_steps: all steps, also those of no plan, in the order of time.
+        between_steps: the servers whose next step has certainly not begun.
         """
         missing_updates = missing_updates_by_host(plan, record["steps"])
         next_steps = {} if record["ended"] else _find_next_steps(plan, record["steps"])
@@ -94,7 +96,7 @@ class Observer:
                 "outages": self._list_outages(host, record, gaps.get(host, ()), steps_by_host.get(host, ()), until),
                 "starts": self._starts.of(host),
                 "uptime": self._starts.last_uptime(host),
-                "next_steps": next_steps.get(host, []),
+                "next_steps": [] if host in between_steps else next_steps.get(host, []),
                 "lacks": missing_updates.get(host, []),
                 "planned_articles": list(dict.fromkeys(planned_articles.get(host, ()))),
             }

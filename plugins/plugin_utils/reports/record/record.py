@@ -7,7 +7,7 @@
 It takes only known keys from a result, so that nothing else gets into a file.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import timedelta
 from typing import Any, Final
 
@@ -68,14 +68,14 @@ from .earlier_runs import History
 from .excluded_servers import EarlierKnowledge
 from .failure_status import PUT_BACK, StatusCollector
 from .host_levels import HostLevels
-from .interruption import find_unfinished_steps
+from .interruption import find_hosts_between_steps, find_unfinished_steps
 from .lost_mail import HealthCheck, RemountedStores, add_missing_entries, date_loss, subjects_without_mail
 from .measured_outages import MeasuredOutages, RunSoFar
 from .observations import Observer
 from .outages import VirtualServerOutages
 from .outcome import decide_outcome, missing_steps
 from .record_clock import RecordClock
-from .run_problems import Problem, RunProblems, problem_of_unexplained_stop
+from .run_problems import Problem, RunProblems, problem_of_open_prompt, problem_of_unexplained_stop
 from .situation import Invocation, describe_next_step, situation_of, units_of
 from .unplanned_restarts import WindowsStarts, describe_restarts, mark_unmeasured
 from .upgraded_databases import upgraded_virtual_servers
@@ -172,6 +172,9 @@ class Record:
         """The steps, and between them each begin and end of maintenance mode that is no step of a plan."""
         self._cut_off_steps: dict[int, Span] = {}
         self._cut_off_at: str | None = None
+        self._between_steps: set[str] = set()
+        """The servers whose next step had not begun when the run was cut off."""
+        self._open_prompts: list[Problem] = []
         self._installing_since: dict[str, str] = {}
         self._draining_since: dict[str, str] = {}
         self._has_unplanned_change = False
@@ -348,9 +351,14 @@ class Record:
         else:
             self._installing_since.pop(host, None)
 
-    def cut_off(self, at: str) -> None:
-        """Record that the run ends before its playbook does."""
+    def cut_off(self, at: str, *, in_a_step: Collection[str] | None = None, awaited: Iterable[str] = ()) -> None:
+        """Record that the run ends before its playbook does.
+
+        in_a_step: the hosts on which a step may be in progress, if that is known. awaited: the operators' open work.
+        """
         self._cut_off_at = at
+        self._between_steps = set() if in_a_step is None else find_hosts_between_steps(self._plan, in_a_step)
+        self._open_prompts = [problem_of_open_prompt(scrub(text)) for text in awaited]
 
     def cut_off_while_leaving(self, host: str, at: str) -> None:
         """Record that the run ends while it puts a server into maintenance mode, so that this step has no result."""
@@ -570,7 +578,7 @@ class Record:
         )
 
         changed = not self.check_mode and (self._has_unplanned_change or any(step["changed"] for step in self._steps))
-        problems = list(self._problems.problems)
+        problems = [*self._problems.problems, *self._open_prompts]
         if outcome == "stopped" and not problems:
             problems.append(problem_of_unexplained_stop(steps_without_result, has_ended=self.ended is not None))
 
@@ -672,7 +680,7 @@ class Record:
             self._plan,
             self._steps_of_plan,
             installing=self._installing_since,
-            failed={problem["host"] for problem in self._problems.problems},
+            idle={*self._between_steps, *(problem["host"] for problem in self._problems.problems)},
             until=self._cut_off_at or self._clock.latest,
         )
 
@@ -685,6 +693,7 @@ class Record:
             gaps=self._outages.gaps_by_host(self._run_so_far()),
             service_steps=self._service_steps,
             until=self._clock.latest,
+            between_steps=self._between_steps,
             lasting_tasks=[*planned_tasks, *self._tasks_for_found_outages()],
         )
         found = self._found_without_mail if self._steps else without_mail

@@ -53,6 +53,11 @@ def _with_known_keys(problem: Mapping[str, Any]) -> Problem:
     return entry
 
 
+def problem_of_open_prompt(awaited: str) -> Problem:
+    """Return the problem of a run that was cut off at a prompt."""
+    return {"host": "", "what": f"The run was interrupted while it waited for {awaited}.", "remedy": ""}
+
+
 def problem_of_unexplained_stop(missing_steps: Sequence[str], *, has_ended: bool) -> Problem:
     """Return the problem of a run that has stopped although no task has failed."""
     if has_ended:

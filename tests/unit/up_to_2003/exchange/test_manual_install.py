@@ -234,8 +234,8 @@ def test_a_server_that_is_lost_after_setup_has_shown_its_result_is_reported_as_l
 
 
 def test_only_the_prompt_of_a_repeat_names_a_mark() -> None:
-    assert f"delete {MARK}" in " ".join(marked_server().call(0))
-    assert "delete" not in " ".join(Server(attended=False).call(0))
+    assert f"the run still waits, confirm that: del {MARK}" in " ".join(marked_server().call(0))
+    assert MARK not in " ".join(Server(attended=False).call(0))
 
 
 @pytest.mark.parametrize(("has_event", "status"), [(True, "succeeded"), (False, "waiting")])
@@ -331,4 +331,4 @@ def test_the_prompt_says_where_the_package_is_before_anything_is_stopped(
     text = "\n".join(called.value.call["text"])
     assert f"from {location}." in text or f"run {location}," in text
     assert ("The package is not on MBX1." in text.partition("net stop")[0]) is is_missing
-    assert text.endswith("Do not begin after that time, nor on a server that has no prompt of its own.")
+    assert "Do not begin later, nor on a server without a prompt." in text

@@ -21,7 +21,8 @@ from typing import Any
 from ....exchange.catalogue.load import builtin_updates, fill_command_line, fill_folder
 from ....exchange.installer import confirmation
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
-from ....exchange.installer.operator_call import Call, OperatorOptions, ServerLost, stop_if_call_only, wait_for_operator
+from ....exchange.installer.operator_call import OperatorOptions, ServerLost, stop_if_call_only, wait_for_operator
+from ....exchange.installer.prompt_text import Call
 from ....exchange.installer.setup_job import DEFAULT_REMEDY, SetupJob, check_account
 from ....formats.results import FollowUp, SetupOutcome
 from ....formats.states import ENDED_PHASES, UNSTARTED_PHASES
@@ -253,8 +254,8 @@ class _AddonUpgrade:
             steps=(
                 f"Log on to {session.host} as a local administrator.",
                 f"Run {setup}.",
-                confirmation.describe_step(confirmation.path(session, key)),
             ),
+            success_files={key: [confirmation.path(session, key)]},
             paths={"program": setup},
             reaction_to_failure=f"leaves {title} as it is, and stops",
             remedy=f"Run {setup} on the host manually (or set mailops_exchange_addons: leave). {RESTART_IF_ASKED}",

@@ -15,12 +15,12 @@ from ....exchange.catalogue.load import fill_command_line, fill_folder
 from ....exchange.installer import confirmation
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import (
-    Call,
     OperatorOptions,
     stop_if_call_only,
     wait_for_operator,
     withdraw_call,
 )
+from ....exchange.installer.prompt_text import Call
 from ....exchange.installer.setup_job import DEFAULT_REMEDY, SetupJob, check_account
 from ....exchange.installer.shares import OpenedShare
 from ....exchange.state_files.json_files import read_json, remove_json, write_json
@@ -296,12 +296,12 @@ def _run_by_operator(
         steps.append(f"Copy {' and '.join(staged.values())} into the Setup folder.")
     steps.append(f"Run {setup_location}.")
     steps.append("If Setup asks for a restart, postpone it. Restart the server yourself after the update.")
-    steps.append(confirmation.describe_step(confirmation.path(session, FOLDER)))
     call = Call(
         about=("connector", str(update["id"])),
         computer=session.host,
         task="run Active Directory Connector Setup",
         steps=steps,
+        success_files={FOLDER: [confirmation.path(session, FOLDER)]},
         paths={"folder": folder} if unpacked else {},
         reaction_to_failure="leaves the connector as it is, and stops",
         remedy=f"Run the connector's Setup from {update['title']} on the host manually. {RESTART_IF_ASKED}",

@@ -1,0 +1,50 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the tasks of one run know of each other's prompts: which were shown, which are open, and what they confirm."""
+
+import json
+import re
+from collections.abc import Iterable, Mapping, Sequence
+
+from ...hosts.run_folder import RunFacts
+from .prompt_text import Call
+
+
+def mark_as_shown(facts: RunFacts, call: Call) -> list[str]:
+    """Remember the routine texts of a call. Return those that the run has shown before, for whichever server."""
+    _kind, subject = call.about
+    names = re.compile(rf"\b(?:{re.escape(call.computer)}|{re.escape(subject)})\b")
+    routine = [*call.routine, call.after_failure] if call.routine else []
+    fact_by_text = {text: names.sub("", f"prompt to {call.task}: {text}") for text in routine}
+    known = [text for text, fact in fact_by_text.items() if facts.knows(fact)]
+    for fact in fact_by_text.values():
+        facts.remember(fact)
+    return known
+
+
+def mark_as_open(facts: RunFacts, host: str, call: Call) -> None:
+    """Remember what the run waits for, in case it is interrupted."""
+    facts.save(f"open prompt of {host}", f"an operator at {call.computer} to {call.task}".encode())
+
+
+def mark_as_closed(facts: RunFacts, host: str) -> None:
+    """Remember that the run waits for no operator at a host."""
+    facts.save(f"open prompt of {host}", b"")
+
+
+def open_prompts(facts: RunFacts, hosts: Iterable[str]) -> list[str]:
+    """Return for whom and what the run waits, such as "an operator at N1 to run Setup"."""
+    texts = (facts.load(f"open prompt of {host}") for host in sorted(hosts))
+    return [text.decode() for text in texts if text]
+
+
+def save_success_files(facts: RunFacts, host: str, files: Mapping[str, Sequence[str]]) -> None:
+    """Remember ``Call.success_files``. The operator may answer after the run has gone on."""
+    facts.save(f"success files of {host}", json.dumps({**load_success_files(facts, host), **files}).encode())
+
+
+def load_success_files(facts: RunFacts, host: str) -> dict[str, list[str]]:
+    """Return the ``Call.success_files`` of all prompts of this run for a host."""
+    files: dict[str, list[str]] = json.loads(facts.load(f"success files of {host}") or "{}")
+    return files
