@@ -18,7 +18,13 @@ SET_FIRST = {
     "preflight_found": "each playbook reads the domain controllers, in their play or by delegation",
     "preflight_facts": "it tells which of them have a play, and --limit is the same for the whole command",
     **dict.fromkeys(
-        ("preflight_organization", "preflight_own_options", "preflight_trial", "dress_rehearsal_estate"),
+        (
+            "preflight_organization",
+            "preflight_own_options",
+            "preflight_trial",
+            "preflight_health_trial",
+            "dress_rehearsal_estate",
+        ),
         "the role sets it on every path before it is read",
     ),
     **dict.fromkeys(
