@@ -5,7 +5,8 @@
 
 There is one rule, and it does not know why a setting is lost. Ansible notes the file and line of each key that it
 loads. So each setting in the text of the site's files must be one that Ansible holds, from that very line, for a host
-of the inventory. Otherwise it is lost, unless it would change nothing in this run.
+of the inventory. Otherwise it is lost, unless it would change nothing in this run. A lost line refuses the run, unless
+its file may belong to another inventory or to a retired host (``stray_files.py``).
 
 If a setting is lost in a way that passes, widen the search in ``site_files.py``. Add no detector for that way.
 """
@@ -13,10 +14,10 @@ If a setting is lost in a way that passes, widen the search in ``site_files.py``
 import os
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, cached_property
-from itertools import product
+from itertools import filterfalse, product
 from pathlib import Path
 from typing import Any
 
@@ -38,6 +39,7 @@ from ...settings.check import GivenVariable, is_collection_variable, setting_of
 from ...settings.lost import LostLine, LostSettings, short_name
 from ...settings.planned import READ_BEFORE_ROLE, READ_BY_ROLE_AND_OTHERS
 from ...settings.run_checks import WINDOW_SETTINGS, Problem, VariablesByHost
+from ...settings.stray_files import Stray, Words
 from ...settings.table import RUN_SETTINGS
 from ...settings.values import read
 from ...settings.written_keys import UNKNOWN, WrittenKey
@@ -49,6 +51,9 @@ from .setting_variables import file_and_line, place_of
 from .site_files import SiteFiles
 
 _CONNECTION_VARIABLE = re.compile(r"ansible_(connection|host|port|user|password|(psrp|winrm)_\w+)")
+_PORT = re.compile(r":\d+$")
+_RESTRICTIONS = (*WINDOW_SETTINGS, "rehearsal", "approved_plan")
+"""Without one of these, a run would do what somebody has forbidden."""
 _is_setting = cache(is_collection_variable)
 _Counts = Callable[[str], bool]
 """Whether a variable has an effect where it is set."""
@@ -81,12 +86,23 @@ class LossFinder:
         options = list(self._dropped_words()) or list(self._hidden_keys())
         options += self._lost_check_mode() if changes_servers else ()
         return LostSettings(
-            lines=lines,
+            lines=list(filter(self._refuses, lines)),
             blanked=list(filter(self._is_blanked, self._given)),
             connection_variables=connection_variables,
             unread_files=self._files.unread,
+            lines_of_absent=list(filterfalse(self._refuses, lines)),
             options=list({problem["what"]: problem for problem in options}.values()),
         )
+
+    def _refuses(self, line: LostLine) -> bool:
+        stray = self._files.strays.get(line.file, Stray.MISNAMED)
+        if stray is Stray.UNKNOWN:
+            return _is_restriction(line.variable) or line.variable in self._helpers_of_restrictions
+        return stray is Stray.MISNAMED
+
+    @cached_property
+    def _helpers_of_restrictions(self) -> set[str]:
+        return self._undefined_helpers(_is_restriction)
 
     def _variables_of_servers(self) -> Iterator[dict[str, Any]]:
         return ({**self._raw_variables(host), **self._play.vars} for host in self._servers)
@@ -140,13 +156,15 @@ class LossFinder:
     def _lost_lines(self) -> Iterator[LostLine]:
         entities = list(self._entities())
         loaded = self._loaded_files(entities)
-        files = self._files.find(self._importing_folders, {entity.name for _kind, entity, _counts in entities})
+        own = [(kind, entity.name) for kind, entity, _counts in entities]
+        addresses = [str(each["ansible_host"]) for each in self._variables_of_servers() if "ansible_host" in each]
+        files = self._files.find(self._importing_folders, own, addresses)
         # Each of thousands of hosts may have a vault, which takes time to open.
         written = {file: self._files.search(file, self._is_wanted, opens_vault=file not in loaded) for file in files}
 
         held = _HeldVariables(self._is_wanted)
         for _kind, entity, counts in entities:
-            held.add(entity.vars, counts)
+            held.add(entity.vars, counts, entity.name)
         for host in self._servers:
             # The plugins for variables, such as sops, have already served these hosts.
             held.add(self._raw_variables(host), _always)
@@ -154,11 +172,13 @@ class LossFinder:
             with suppress(AnsibleError, ValueError):
                 content = self._loader.load_from_file(file, cache="none")
                 for counts in loaded[file] if isinstance(content, Mapping) else ():
-                    held.add(content, counts)
+                    held.add(content, counts, file)
 
         for file, keys in written.items():
-            for key in keys:
-                if not held.has(key, file, keys) and self._would_change(key):
+            suspects = [key for key in keys if not held.has(key, file, keys) and self._would_change(key)]
+            owners = self._files.owners(file) if suspects else {}
+            for key in suspects:
+                if not held.owner_has(key, {owner or file for owner in owners.get((key.name, key.line), ())}):
                     yield LostLine(key.name, file, key.line)
 
     def _is_wanted(self, name: str) -> bool:
@@ -239,11 +259,13 @@ class _HeldVariables:
         self._is_wanted = is_wanted
         self._by_place: dict[tuple[str, str], list[Any]] = defaultdict(list)
         self._without_place: dict[str, list[Any]] = defaultdict(list)
+        self._by_owner: dict[str, list[tuple[str, Any]]] = defaultdict(list)
 
-    def add(self, variables: Mapping[Any, Any], counts: _Counts) -> None:
-        """Add those of a group, a host or a file."""
+    def add(self, variables: Mapping[Any, Any], counts: _Counts, owner: str = "") -> None:
+        """Add those of a group, a host or a file. ``owner``: its name, unless they are merged from several."""
         for name in (key for key in variables if self._is_wanted(str(key)) and counts(str(key))):
             value = variables[name]
+            self._by_owner[str(name)].append((owner, value))
             # If a later line replaces the value, the key keeps its place.
             places = [(file, line) for file, line in map(file_and_line, (name, value)) if line and Path(file).is_file()]
             for file, line in places:
@@ -264,6 +286,18 @@ class _HeldVariables:
             other.name == key.name and other.line > key.line and _has_value(other, value)
             for other, value in product(keys_of_file, values)
         )
+
+    def owner_has(self, key: WrittenKey, owners: Iterable[str]) -> bool:
+        """Return whether a group, host or file for which a key is written has its value.
+
+        That alone shows true or false to be held if it has replaced an earlier line. Ansible notes no place for it.
+        """
+        names = Words({_PORT.sub("", owner) for owner in owners})
+        return any(names.has(owner) and _has_value(key, value) for owner, value in self._by_owner[key.name])
+
+
+def _is_restriction(variable: str) -> bool:
+    return short_name(variable) in _RESTRICTIONS
 
 
 def _always(_variable: str) -> bool:
