@@ -32,6 +32,7 @@ def advised(options):
         ("--extra-var pw=hunter2 --lim=ex1", "-e ... --limit ex1"),
         ("--extra=p=@hunter2", "-e ..."),
         ("-e hunter2", "-e ..."),
+        ("-e 'mailops_exchange_lanes=2 hunter2'", "-e mailops_exchange_lanes=2 -e ..."),
         ("-e 'who=A pw=my hunter2 seed=1'", "-e 'who=A seed=1' -e ..."),
         ("-e '{pw: hunter2, seed: 1}'", "-e '{seed: 1}' -e ..."),
         ("-e '{pw: hunter2'", "-e ..."),
