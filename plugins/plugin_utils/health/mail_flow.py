@@ -16,7 +16,7 @@ from ..exchange.servers import smtp
 from ..exchange.servers.mail_verdict import join_reasons
 from ..exchange.servers.message_tracking import Trail
 from ..exchange.servers.smtp import MessageRefused, RecipientRejected, SenderRejected
-from ..formats.mail_tests import PICKUP, SMTP, TURNED_OFF, MailTest, Proof, proof
+from ..formats.mail_tests import PICKUP, SMTP, SYSTEM_SMTP, TURNED_OFF, MailTest, Proof, proof
 from ..hosts.errors import Refused, WaitTimeout
 from ..hosts.session import Session
 from ..wording.durations import format_wait
@@ -26,6 +26,7 @@ from .mail_watches import FILE_ERRORS, QueueWatch, TrailWatch, file_names, queue
 
 type Watch = QueueWatch | TrailWatch
 
+NO_LOGS = "no Mailbox server can be asked for the tracking logs"
 _PICKUP_INTERVAL = 5.0
 """Exchange looks into its Pickup folder that often [V]."""
 _UNPROVEN_PICKUP_SECONDS = 30.0
@@ -68,7 +69,9 @@ class Sender:
                 why_no_smtp = str(error)
         if why_no_pickup and not why_no_smtp and server.keeps_logs:
             may_bypass = server.in_dag and server.port_may_bypass
-            why_no_smtp = self.why_untraceable(SMTP, server) or (self._why_bypassed(server) if may_bypass else "")
+            why_no_smtp = self.why_untraceable(SYSTEM_SMTP, server) or (
+                self._why_bypassed(server) if may_bypass else ""
+            )
 
         ways = [] if why_no_pickup else [f"for {server.mailbox} in {server.pickup}"]
         ways += [] if why_no_smtp else [f"for {self._recipient(SMTP, server)} on port {self.port}"]
@@ -188,7 +191,7 @@ class Sender:
         if not server.has_tracking_logs:
             return QueueWatch(self.session, server, marker, queued_before)
         if self.shell is None or not server.keeps_logs:
-            return server.result("taken", "no Mailbox server can be asked for the tracking logs")
+            return server.result("taken", NO_LOGS)
         return TrailWatch(
             server,
             Trail(self.shell, str(mail["Message-ID"]), server.keeps_logs),

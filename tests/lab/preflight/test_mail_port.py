@@ -96,6 +96,15 @@ def test_an_ordinary_site_gets_no_warning(
     assert ("cannot be tested" in ready) == (servers is WITHOUT_SMTP)
 
 
+def test_ready_says_that_nothing_can_trace_the_message_of_an_edge_server_alone(tmp_path: Path) -> None:
+    with bench(
+        estate(MODERN, hosts={"edge1": {"product": "se", "role": "edge"}}, mail_test=RECIPIENT), tmp_path
+    ) as lab:
+        ready = lab.run("ready")
+    assert ready.record["readiness"]["ready"]
+    assert "cannot be tested (no Mailbox server can be asked for the tracking logs)" in " ".join(ready.record["due"])
+
+
 def test_a_server_that_cannot_be_asked_is_still_ready(
     tmp_path: Path, capsys: Output, monkeypatch: pytest.MonkeyPatch
 ) -> None:
