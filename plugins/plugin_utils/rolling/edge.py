@@ -55,27 +55,6 @@ def _sites_of_edge_servers(model: Model, directory: Mapping[str, DirectoryServer
     return sites | {name: entry["site"] for name, entry in directory.items() if entry["role"] == "edge"}
 
 
-def assign_side_waves(rows: Sequence[Sequence[Turn]], others: Sequence[Turn], begin: int, *, canary: bool) -> None:
-    """Set the wave of each turn, in parallel with other servers and without taking one of their lanes.
-
-    others: turns that have their wave. begin: the first wave after the front-ends. A canary has its wave for itself. If
-    there is no other server, the first Edge Transport server is the canary.
-    """
-    canary_waves = [turn["wave"] for turn in others if turn["canary"]]
-    first_wave = max([begin, *(wave + 1 for wave in canary_waves)])
-    for row_index, row in enumerate(rows):
-        has_canary = canary and not others and row_index == 0
-        for position, turn in enumerate(row):
-            turn["canary"] = has_canary and position == 0 and turn["install"]
-            if position > 0:
-                assign_wave(turn, first_wave + position, "one-away")
-            else:
-                assign_wave(turn, first_wave, "canary" if first_wave > begin else "front-ends")
-        if has_canary:
-            # The other sites wait for the result of the canary.
-            first_wave += 1
-
-
 def assign_waves_beside(
     model: Model, rows: Sequence[Sequence[Turn]], others: Sequence[Turn], begin: int, *, canary: bool
 ) -> None:

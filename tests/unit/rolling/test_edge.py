@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
-from ansible_collections.mailops.exchange.tests.support.data.single_servers import KNOWN, plan, server
+from ansible_collections.mailops.exchange.tests.support.data.single_servers import KNOWN, SU, plan, server
 
 MIXED = {
     **{name: server(name) for name in ("edge1", "edge2", "edge3")},
@@ -33,6 +33,48 @@ def test_edge_servers_run_beside_others_and_one_at_a_time_per_site(options: dict
     assert made["turns"]["edge1"]["hand_to"] == []
     assert made["turns"]["edge1"]["shells"] == []
     assert made["turns"]["ex1"]["shells"] == ["ex1"]
+
+
+ONE_MAILBOX_SERVER = {"edge1": server("edge1"), "edge2": server("edge2"), "ex1": server("ex1", "mailbox")}
+INTERRUPTED = {"maintenance": {"offline": True}}
+
+
+@pytest.mark.parametrize("canary", [True, False])
+@pytest.mark.parametrize(
+    ("interrupted", "waves"),
+    [
+        ({}, [["ex1"], ["edge1"], ["edge2"]]),
+        ({"ex1": server("ex1", "mailbox", **INTERRUPTED)}, [["ex1"], ["edge1"], ["edge2"]]),
+        ({"edge2": server("edge2", **INTERRUPTED)}, [["edge2"], ["ex1"], ["edge1"]]),
+        (
+            {"edge2": server("edge2", **INTERRUPTED), "ex1": server("ex1", "mailbox", **INTERRUPTED)},
+            [["edge2", "ex1"], ["edge1"]],
+        ),
+    ],
+    ids=["calm", "Mailbox server interrupted", "Edge server interrupted", "both interrupted"],
+)
+def test_an_edge_server_keeps_a_mailbox_server_for_its_mail_test(
+    interrupted: dict[str, Any], waves: list[list[str]], canary: bool
+) -> None:
+    assert plan(ONE_MAILBOX_SERVER | interrupted, canary=canary)["waves"] == waves
+
+
+@pytest.mark.parametrize(
+    ("site", "canary", "waves"),
+    [
+        ("Rome", False, [["ex1"], ["edge1", "ex2"]]),
+        ("Rome", True, [["ex1"], ["edge1", "ex2"]]),
+        ("Bonn", True, [["ex1"], ["ex2"], ["edge1"]]),
+    ],
+)
+def test_a_subscribed_edge_server_needs_a_mailbox_server_of_its_site(site: str, canary: bool, waves: list[Any]) -> None:
+    hosts = {"edge1": server("edge1"), "ex1": server("ex1", "mailbox"), "ex2": server("ex2", "mailbox")}
+    servers = {
+        "EDGE1": {"role": "edge", "site": site},
+        "EX1": {"role": "mailbox", "site": "Rome"},
+        "EX2": {"role": "mailbox", "site": "Bonn"},
+    }
+    assert make_plan({"hosts": hosts, "directory": {"servers": servers}}, SU, {"canary": canary})["waves"] == waves
 
 
 def test_an_unsubscribed_edge_server_may_cover_for_any_other() -> None:
