@@ -26,7 +26,7 @@ from ...formats.host import AccountTrial, Drive, Exchange, OtherRun
 from ...formats.states import DoctorVerdict
 from ...formats.update import Update
 from ...gates.disks import USUAL_LOG_FOLDERS
-from ...gates.machine import describe_failed_trial
+from ...gates.machine import describe_failed_trial, missing_exchange_role
 from ...gates.update_requirements import CONTENT_FILTER, GRANT_ORGANIZATION_RIGHT, service_pack_conditions
 from ...hosts.diagnosis import Finding, error_finding
 from ...hosts.errors import NO_LOGON, HostError, NotTried, PasswordRefused, ReadOnlyViolation, sentence
@@ -56,6 +56,8 @@ _CHANNEL_LIBRARIES = {
     "rpc": (_LEGACY_LIBRARY, "pyspnego", "cryptography"),
 }
 _DIRECTORY_LIBRARIES = ("sansldap", "pyspnego")
+EXCHANGE_ROLE = "exchange_role"
+"""The id of the step that checks the Exchange role of the connection account."""
 _HOST_STEPS = ("rights", "windows", "clock", "code_page", "tools")
 _TITLES = {
     "code_page": "Code page",
@@ -472,11 +474,17 @@ def without_local_account(findings: Sequence[Finding], options: Mapping[str, Any
 
 
 def check_setup_logon(
-    options: Mapping[str, Any] | None, account: str | None, password: str | None, updates: Sequence[Update]
+    options: Mapping[str, Any] | None,
+    account: str | None,
+    password: str | None,
+    updates: Sequence[Update],
+    *,
+    needs_role: bool = False,
 ) -> Iterator[Finding]:
     """Check that the domain accepts the password of the setup account.
 
     If an update creates objects for the whole organisation, also check that the account may do that.
+    ``needs_role``: it is the account of the connection, and would run Setup of Exchange 2003 or earlier.
     """
     title = "Setup logon"
     if not options or not options.get("uri") or not account or not password or not _is_domain_account(account):
@@ -507,6 +515,8 @@ def check_setup_logon(
         return
 
     yield Finding("setup_logon", title, "ok", f"the domain accepts the logon of {account}")
+    if needs_role and (missing := missing_exchange_role(account, rights)):
+        yield Finding(EXCHANGE_ROLE, "Exchange role", "failed", *missing)
     if any(service_pack_conditions(update, "objects") for update in updates):
         try:
             yield _check_organization_right(reader.organizations(), account, rights)
