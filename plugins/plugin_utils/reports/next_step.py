@@ -22,7 +22,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import NamedTuple
 
-from ..settings.statement_text import EXPIRING_CHECKS, describe_vouching
+from ..settings.statement_text import EXPIRING_CHECKS, VOUCHES_FOR
 from ..updates.server_state import ServerState, command_to_take_over
 from ..wording.advice import (
     APPLY,
@@ -607,13 +607,13 @@ def step_to_confirm(checks: Sequence[str], updates: Sequence[str]) -> NextStep:
     if "release_notes" in checks:
         done.append("read the release notes")
     if others:
-        done.append(f"made sure of {join_with('and', others)}")
+        done += [f"made sure that {VOUCHES_FOR[check]}" for check in others]
         variables["check"] = ",".join(for_updates)
     if backups:
         done.append("checked the last backup before the update")
         variables["backup"] = ",".join(check.removeprefix("backup_") for check in backups)
     lead = f"When you have {join_with('and', done)},"
-    return NextStep(lead, CONFIRM, variables=variables, preface=" ".join(describe_vouching(others)))
+    return NextStep(lead, CONFIRM, variables=variables)
 
 
 def _routine_step(situation: Situation) -> NextStep | None:

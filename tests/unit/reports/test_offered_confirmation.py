@@ -79,7 +79,7 @@ def test_only_the_missing_check_is_offered_and_only_once(last_lines: LastLines, 
 def test_the_offer_says_what_one_vouches_for(last_lines: LastLines) -> None:
     missing = ["release_notes", "organisation_right"]
     text = " ".join(last_lines(APPLY, list(map(failed, missing)), refused=True, to_state=missing))
-    assert f"you vouch that {VOUCHES_FOR['organisation_right']}." in text
+    assert f"made sure that {VOUCHES_FOR['organisation_right']}," in text
     assert "confirm -e update=KB1 -e check=release_notes,organisation_right" in text
 
 
