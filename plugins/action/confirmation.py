@@ -5,31 +5,22 @@
 
 import re
 from collections.abc import Mapping
-from datetime import UTC, datetime
 from typing import Any
 
 from ansible.utils.vars import load_extra_vars
 
 from ..plugin_utils.actions.base.update_action import UpdateAction
-from ..plugin_utils.actions.confirmation_file import find_file, read_confirmations, write_confirmations
+from ..plugin_utils.actions.confirmation_file import store_confirmations
 from ..plugin_utils.actions.questions import ask
 from ..plugin_utils.ansible_internals import FREE_FORM
 from ..plugin_utils.formats.update import Update
 from ..plugin_utils.gates.run import RELEASE_NOTES
-from ..plugin_utils.gates.signed_statements import Statement
-from ..plugin_utils.hosts import rehearsal
 from ..plugin_utils.hosts.errors import Refused
-from ..plugin_utils.readiness.stored_confirmations import is_among, make_confirmation, with_new
-from ..plugin_utils.reports.folder import lock_folder
+from ..plugin_utils.readiness.stored_confirmations import confirm_now
 from ..plugin_utils.settings.statement_text import EXPIRING_CHECKS, VOUCHES_FOR, is_placeholder
 from ..plugin_utils.settings.update_keys import article_number, is_newest, split_names, update_keys
-from ..plugin_utils.wording.lists import join_with
 from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
 
-_DEFAULT_TEXTS = {
-    RELEASE_NOTES: "Read the release notes.",
-    **dict.fromkeys(EXPIRING_CHECKS, "Checked that the backup has succeeded."),
-}
 _USAGE = (
     """Write -e update=KB5999901 or -e backup=system_state, and -e "who='YOUR NAME'","""
     """ and optionally -e "what='YOUR TEXT'\"."""
@@ -52,15 +43,10 @@ class ActionModule(UpdateAction):
         if not updates and (checks or not backups):
             raise Refused("update is missing: the KB number of the update for which you confirm", remedy=_USAGE)
         who = _typed_text(typed, "who") or _ask_for_name()
-        what = _typed_text(typed, "what")
-        now = datetime.now(UTC).astimezone().isoformat(" ", "minutes")
         subjects = [(check, update) for check in checks or [RELEASE_NOTES] for update in updates]
         subjects += [(check, "") for check in backups]
-        confirmations = [
-            make_confirmation(check=check, update=update, who=who, what=what or _default_text(check), when=now)
-            for check, update in subjects
-        ]
-        changed, lines = self._store(confirmations)
+        confirmations = confirm_now(subjects, who, _typed_text(typed, "what"))
+        changed, lines = store_confirmations(confirmations, check_mode=self._task.check_mode)
         if backups:
             hours = self._setting(self._task_variables, "backup_age")
             lines.append(f"A backup's confirmation counts for {hours:g} hours, within which the update has to start.")
@@ -76,44 +62,7 @@ class ActionModule(UpdateAction):
         lines.append("Next, see whether anything else is missing. Add your usual options, such as -k:")
         lines.append("  ansible-playbook mailops.exchange.ready")
         self._show(wrap_text("\n".join(lines), self._page_width(DEFAULT_WIDTH)))
-        return {"changed": changed, "msg": " ".join(lines)}
-
-    def _store(self, confirmations: list[Statement]) -> tuple[bool, list[str]]:
-        """Return whether any of them is new, and the sentences that say so. Raises Refused."""
-        source = find_file()
-        path = rehearsal.divert(source)
-        warnings: list[str] = []
-        try:
-            with lock_folder(path.parent):
-                stored = read_confirmations(source, warnings)
-                new = [confirmation for confirmation in confirmations if not is_among(confirmation, stored)]
-                if new and not self._task.check_mode:
-                    write_confirmations(path, with_new(stored, new))
-        except OSError as error:
-            raise Refused(
-                f"{path} cannot be written: {error.strerror or error}", remedy="Use the account that runs the updates."
-            ) from None
-
-        outcome_if_new = "would be stored" if self._task.check_mode else "is now stored"
-        subjects_by_outcome: dict[str, list[str]] = {}
-        for confirmation in confirmations:
-            outcome = outcome_if_new if confirmation in new else "was already stored"
-            subjects_by_outcome.setdefault(outcome, []).append(_describe_subject(confirmation))
-        lines = [
-            f"The confirmation of {join_with('and', subjects)} by {confirmations[0].who} {outcome} in {path}."
-            for outcome, subjects in subjects_by_outcome.items()
-        ]
-        return bool(new), [*warnings, *lines]
-
-
-def _default_text(check: str) -> str:
-    return _DEFAULT_TEXTS.get(check, f"Vouches that {VOUCHES_FOR[check]}.")
-
-
-def _describe_subject(confirmation: Statement) -> str:
-    if confirmation.gate == RELEASE_NOTES:
-        return confirmation.updates[0]
-    return " for ".join([confirmation.gate, *confirmation.updates])
+        return {"changed": changed, "msg": " ".join(line.strip() for line in lines)}
 
 
 def _typed_text(typed: Mapping[str, Any], name: str) -> str:

@@ -4,15 +4,25 @@
 ---
 DOCUMENTATION:
   module: start_question
-  short_description: "Internal: Ask at the terminal whether the update may start"
+  short_description: "Internal: Say what a run is about to do, and ask at the terminal whether it may"
   version_added: 1.6.0
   description: Only for the collection's own roles and playbooks.
   options:
+    moment:
+      description:
+        - With V(beginning), the module only returns C(asks), whether a person can be asked.
+        - V(before_wait) gives the verdict before the maintenance window, and asks if a person can be asked.
+        - V(before_start) asks after the plan. If servers have to return to service first, it returns the others as
+          C(awaiting_yes), and V(before_wave) asks for them.
+      type: str
+      required: true
+      choices: [beginning, before_wait, before_start, before_wave]
+      version_added: 3.0.0
     hosts:
       description:
         - The facts of each Exchange server, by name, as for C(preflight).
       type: dict
-      required: true
+      default: {}
     returned:
       description:
         - Whether this run has already returned an interrupted server to service.
@@ -45,11 +55,12 @@ DOCUMENTATION:
       type: bool
       version_added: 1.7.0
       default: false
-    settled:
+    confirmed:
       description:
-        - Whether an earlier task of this command has asked, or has decided not to.
-      type: bool
-      default: false
+        - The confirmations that C(preflight) has asked for. They are stored after the answer yes.
+      type: str
+      default: ""
+      version_added: 3.0.0
   extends_documentation_fragment:
     - mailops.exchange.attributes.CONTROL
   author:

@@ -15,7 +15,8 @@ from ..files.text import SAVE_AS_UTF8, code_page_problem, decode
 from ..gates.signed_statements import Statement
 from ..hosts import rehearsal
 from ..hosts.errors import Refused
-from ..readiness.stored_confirmations import FILE, as_text, parse
+from ..readiness.stored_confirmations import FILE, as_text, describe, is_among, parse, with_new
+from ..reports.folder import lock_folder
 from .folders import control_file, folders
 
 
@@ -76,6 +77,29 @@ def usable_confirmations(warnings: list[str]) -> list[Statement]:
     except Refused as error:
         warnings.append(f"No stored confirmation counts, because {error.message}. {error.remedy}")
         return []
+
+
+def store_confirmations(confirmations: Sequence[Statement], *, check_mode: bool) -> tuple[bool, list[str]]:
+    """Add one person's confirmations. Return whether any is new, and the lines that say so. Raises Refused."""
+    source = find_file()
+    path = rehearsal.divert(source)
+    lines: list[str] = []
+    try:
+        with lock_folder(path.parent):
+            stored = read_confirmations(source, lines)
+            new = [confirmation for confirmation in confirmations if not is_among(confirmation, stored)]
+            if new and not check_mode:
+                write_confirmations(path, with_new(stored, new))
+    except OSError as error:
+        raise Refused(
+            f"{path} cannot be written: {error.strerror or error}", remedy="Use the account that runs the updates."
+        ) from None
+
+    lines.append(f"{confirmations[0].who}, you have confirmed that:")
+    lines += [f"  - {describe(confirmation)}" for confirmation in confirmations]
+    if not new:
+        return False, [*lines, f"This was already stored in {path}."]
+    return True, [*lines, f"This {'would be' if check_mode else 'is now'} stored in {path}."]
 
 
 def write_confirmations(path: Path, confirmations: Sequence[Statement]) -> None:

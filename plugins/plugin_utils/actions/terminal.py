@@ -104,6 +104,11 @@ def _is_our_terminal(descriptor: int) -> bool:
 _TERMINAL = _keep_terminal()
 
 
+def terminal_of_command() -> Terminal | None:
+    """Return the terminal at which Ansible was typed, even if it has been sent to the background since."""
+    return _TERMINAL
+
+
 def foreground_terminal() -> Terminal | None:
     """Return the terminal at which Ansible was typed, if it still runs in its foreground."""
     return _TERMINAL if _TERMINAL and _TERMINAL.is_in_foreground else None

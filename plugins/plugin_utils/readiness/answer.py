@@ -96,7 +96,8 @@ def describe_readiness(readiness: Readiness) -> str:
     return f"Not ready: {'; '.join(reasons)}."
 
 
-def _has_failed(row: CheckResult) -> bool:
+def has_failed(row: CheckResult) -> bool:
+    """Return whether a check has failed, and is not overridden."""
     return row["result"] == FAILED and row["overridden"] is None
 
 
@@ -105,7 +106,7 @@ def stops_update(row: CheckResult) -> bool:
     expires_before_window = row["result"] == WARNING and row["id"] in EXPIRING_CHECKS and bool(row["statement"])
     is_refused_later = row["result"] == WARNING and row["id"] in gates() and gates()[row["id"]].deferred
     is_held = bool(row.get("holds")) or ("holds_unless_healthy" in row and not row.get("unproven"))
-    return _has_failed(row) or expires_before_window or is_refused_later or is_held
+    return has_failed(row) or expires_before_window or is_refused_later or is_held
 
 
 def _name_checks(rows: Sequence[CheckResult]) -> list[str]:
@@ -122,7 +123,7 @@ def _name_checks(rows: Sequence[CheckResult]) -> list[str]:
 def _missing_planned_packages(findings: Findings) -> Iterator[MissingPackage]:
     """Yield the packages for whose absence the check ``package`` has failed."""
     view = findings.view
-    hosts = [row["host"] for row in findings.checks if row["id"] == PACKAGE_CHECK and row["host"] and _has_failed(row)]
+    hosts = [row["host"] for row in findings.checks if row["id"] == PACKAGE_CHECK and row["host"] and has_failed(row)]
     for host in hosts:
         on_server = view.readable_hosts[host]["packages"]
         for update in view.packages(host):
@@ -150,7 +151,7 @@ def _needed_confirmations(findings: Findings, downloads: Sequence[NeededDownload
     ]
 
     links = {}
-    if any(row["id"] == RELEASE_NOTES and _has_failed(row) for row in findings.checks):
+    if any(row["id"] == RELEASE_NOTES and has_failed(row) for row in findings.checks):
         updates = updates_with_release_notes(findings.view)
         unconfirmed = [
             update

@@ -10,19 +10,43 @@ Ansible would evaluate braces in its texts.
 import json
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import UTC, datetime
 from typing import Any
 
 from ..files import limits
 from ..gates.run import RELEASE_NOTES
 from ..gates.signed_statements import Statement, read_statement
 from ..hosts.errors import Refused
-from ..settings.statement_text import EXPIRING_CHECKS
+from ..settings.statement_text import EXPIRING_CHECKS, VOUCHES_FOR
 
 FILE = "mailops-exchange-confirmations.json"
 _BACKUPS = "backups"
 _CHECKS = "checks"
 _SUBJECTS = {RELEASE_NOTES: ("update",), _BACKUPS: ("check",), _CHECKS: ("check", "update")}
 """A list in the file -> the keys of its entries that say what is confirmed."""
+_DEFAULT_TEXTS = {
+    RELEASE_NOTES: "Read the release notes.",
+    **dict.fromkeys(EXPIRING_CHECKS, "Checked that the backup has succeeded."),
+}
+
+
+def confirm_now(subjects: Sequence[tuple[str, str]], who: str, what: str = "") -> list[Statement]:
+    """Return one person's confirmations. ``subjects``: each check with its update, or with "" for a backup."""
+    now = datetime.now(UTC).astimezone().isoformat(" ", "minutes")
+    return [
+        make_confirmation(check=check, update=update, who=who, what=what or _default_text(check), when=now)
+        for check, update in subjects
+    ]
+
+
+def _default_text(check: str) -> str:
+    return _DEFAULT_TEXTS.get(check, f"Vouches that {VOUCHES_FOR[check]}.")
+
+
+def describe(confirmation: Statement) -> str:
+    """Return what a confirmation says, to its own author."""
+    updates = f" ({confirmation.updates[0]})" if confirmation.updates else ""
+    return f"{VOUCHES_FOR[confirmation.gate]}{updates}"
 
 
 def make_confirmation(*, check: str = RELEASE_NOTES, update: str = "", who: str, what: str, when: str) -> Statement:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decide whether a run has something to ask before it changes anything, and word that question."""
+"""Decide what a run asks before it changes anything, and what cannot wait for the answer. Word that question."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -12,27 +12,44 @@ from ..formats.host import HostFacts
 from ..reports.data_format import Schedule
 from ..reports.plan.runbook import user_impact_lines
 from ..reports.rollback import planned_hosts_by_update
-from ..rolling.data_format import Plan
+from ..rolling.confirmations import do_users_wait, ends_outage
+from ..rolling.data_format import Plan, is_modern_turn
+from ..updates.saved_progress import is_drained_by_run, saved_progress
 from ..updates.server_state import server_state
 from ..wording.durations import format_estimate
 from ..wording.lists import summarise_names
-from .server_summary import must_return
+
+type ReadAnswer = Callable[[str, float], str | None]
+"""Shows a text, and returns the line that is typed within some seconds, or None for Ctrl-D. Raises TimeoutError."""
 
 SECONDS_TO_ANSWER = 600
-_MOST_ATTEMPTS = 10
-REDIRECTED = "the output is redirected, and mailops_exchange_ask is not always"
-UNFINISHED = "an interrupted update has to be finished"
-"""The reasons not to ask that a person may not expect."""
+MOST_ATTEMPTS = 10
 _OFF_SWITCH = "To turn this question off, set mailops_exchange_ask to false."
 _PROMPT = "Type yes to continue:"
 
 
-def has_unfinished_server(hosts: Mapping[str, HostFacts]) -> bool:
-    """Return whether a server has to be returned to service or finished. That must not wait for an answer."""
-    return any(
-        facts.get("under_way") or must_return(host, facts) or server_state(host, facts).is_left_by_run
-        for host, facts in hosts.items()
-    )
+def servers_to_return(plan: Plan, hosts: Mapping[str, HostFacts]) -> list[str]:
+    """Return the servers whose work waits for no answer, because an earlier run has left them out of service.
+
+    Up to Exchange 2003, a server returns by finishing its update, together with its cluster or pool.
+    """
+    servers = {
+        host for host, facts in hosts.items() if server_state(host, facts).is_left_by_run or is_drained_by_run(facts)
+    }
+    clusters = {plan["clusters"][host] for host in servers if host in plan["clusters"]}
+    old_turns = [turn for turn in plan["turns"].values() if not is_modern_turn(turn)]
+    for turn in old_turns:
+        if turn["cluster"] and (do_users_wait(turn) or ends_outage(turn, hosts[turn["host"]])):
+            clusters.add(turn["cluster"])
+
+    with_cluster = [turn["host"] for turn in old_turns if turn["cluster"] in clusters]
+    with_pool = [turn["host"] for turn in old_turns if servers.intersection(turn.get("mates", ()))]
+    return sorted({*servers, *with_cluster, *with_pool})
+
+
+def has_killed_run(hosts: Mapping[str, HostFacts]) -> bool:
+    """Return whether an earlier run has not reached its end, where it restores services and releases its locks."""
+    return any(facts.get("at_work") or saved_progress(facts).stopped_services for facts in hosts.values())
 
 
 @dataclass(frozen=True)
@@ -45,20 +62,11 @@ class Question:
     details: Sequence[str] = ()
 
     @property
-    def text(self) -> str:
-        """The lines up to the prompt."""
-        lines = [
-            "",
-            f"About to install: {self.title}",
-            f"  Servers: {', '.join(self.servers)}",
-            f"  Start: {self.start}",
-        ]
+    def summary(self) -> str:
+        """The lines that a run also shows if it does not ask."""
+        lines = [f"About to install: {self.title}", f"  Servers: {', '.join(self.servers)}", f"  Start: {self.start}"]
         lines += [f"  {line}" for line in self.details if line]
-        return "\n".join(printable.line(line) for line in (*lines, _OFF_SWITCH, _PROMPT))
-
-    def describe_skipping(self, reason: str) -> str:
-        """Return the line that is shown in place of the question."""
-        return printable.line(f"Updating {', '.join(self.servers)} without asking, because {reason}.")
+        return "\n".join(map(printable.line, lines))
 
 
 def title_with_articles(title: str, articles: Iterable[str | None]) -> str:
@@ -67,10 +75,8 @@ def title_with_articles(title: str, articles: Iterable[str | None]) -> str:
     return f"{title} ({', '.join(lacking)})" if lacking else title
 
 
-def about_plan(plan: Plan, schedule: Schedule, start: str = "now") -> Question | None:
-    """Return the question for a plan. None if it changes nothing."""
-    if not plan["changes"]:
-        return None
+def about_plan(plan: Plan, schedule: Schedule, start: str = "now") -> Question:
+    """Return the question for a plan that changes something."""
     servers = [host for wave in plan["waves"] for host in wave] or sorted({step["host"] for step in plan["steps"]})
     impact = user_impact_lines(plan, schedule) or ["User impact: none expected"]
     installed = planned_hosts_by_update(plan)
@@ -78,39 +84,64 @@ def about_plan(plan: Plan, schedule: Schedule, start: str = "now") -> Question |
     return Question(title, servers, f"{start}, for about {format_estimate(schedule['seconds'])}", impact)
 
 
+def about_remaining(plan: Plan, schedule: Schedule, servers: Sequence[str]) -> Question:
+    """Return the question for the servers that follow those which had to return to service."""
+    question = about_plan(plan, schedule)
+    note = "The plan for the whole run, including what is done already:"
+    return Question(question.title, servers, "now", [note, *question.details])
+
+
 def without_plan(title: str, servers: Sequence[str], start: str, refusal: str) -> Question:
     """Return the question if nothing is planned yet. ``refusal``: why no plan can be made, if that is the reason."""
     return Question(title, servers, start, [f"User impact: not known yet. {refusal or 'Nothing is missing now.'}"])
 
 
-def before_wait(question: Question, failing: Sequence[CheckResult]) -> Question:
-    """Return a question for a run that waits for its window. ``failing``: the checks that would stop it then."""
-    heading = "Preflight checks that still have to pass:" if failing else "Preflight checks: passed"
-    wait = "The run waits for the window, checks and plans again, and does not ask again."
-    return replace(question, details=[*question.details, heading, *_describe_checks(failing), wait])
+def before_wait(question: Question, failing: Sequence[CheckResult], objection: str | None = None) -> Question:
+    """Return the verdict of a run that waits for its window. ``failing``: the checks that would stop it then.
+
+    ``objection``: why the approved digest does not fit the provisional plan. Empty if it does, and None without one.
+    """
+    lines = [*question.details, "Preflight checks that still have to pass:" if failing else "Preflight checks: passed"]
+    lines += _describe_checks(failing)
+    if objection:
+        lines.append(f"WARNING: Unless the approved digest fits when the window opens, no update starts. {objection}")
+    elif objection is not None:
+        lines.append("Approved digest: fits this plan")
+    lines.append("The run waits for the window, checks and plans again, and asks nothing then.")
+    return replace(question, details=lines)
 
 
 def _describe_checks(rows: Sequence[CheckResult]) -> Iterator[str]:
-    """Yield a line for each check, with its hosts, and what it says about the first one."""
+    """Yield a line for each check, with what it says about its first host."""
     for check in dict.fromkeys(row["id"] for row in rows):
-        first, *others = (row for row in rows if row["id"] == check)
-        hosts = summarise_names([row["host"] for row in (first, *others) if row["host"]])
-        yield f"  {check}{f' ({hosts})' if hosts else ''}: {first['observed']}"
+        of_check = [row for row in rows if row["id"] == check]
+        yield f"  {check}{describe_hosts(of_check)}: {of_check[0]['observed']}"
 
 
-def ask(question: Question, read_answer: Callable[[str, float], str | None]) -> str:
-    """Ask until the answer is yes or no. Return why the run does not start, or an empty text after yes."""
-    text = question.text
-    for _attempt in range(_MOST_ATTEMPTS):
+def describe_hosts(rows: Sequence[CheckResult]) -> str:
+    """Return the hosts of some results in parentheses, or an empty text if they are about the whole run."""
+    hosts = summarise_names([row["host"] for row in rows if row["host"]])
+    return f" ({hosts})" if hosts else ""
+
+
+def ask(question: Question, read_answer: ReadAnswer) -> str:
+    """Ask whether the update may start. Return why it does not, or an empty text after yes."""
+    return ask_for_yes(f"\n{question.summary}\n{_OFF_SWITCH}", _PROMPT, read_answer)
+
+
+def ask_for_yes(introduction: str, prompt: str, read_answer: ReadAnswer) -> str:
+    """Ask until the answer is yes or no. Return an empty text after yes, and otherwise what has happened."""
+    text = f"{introduction}\n{prompt}"
+    for _attempt in range(MOST_ATTEMPTS):
         try:
             answer = read_answer(text, SECONDS_TO_ANSWER)
         except TimeoutError:
-            return f"The question got no answer within {SECONDS_TO_ANSWER // 60} minutes, so nothing was changed."
+            return f"the question got no answer within {SECONDS_TO_ANSWER // 60} minutes"
         if answer is None:
-            return "The question was cancelled, so nothing was changed."
+            return "the question was cancelled"
         if answer.lower() == "yes":
             return ""
         if answer.lower() == "no":
             break
-        text = f"Please answer yes or no. {_PROMPT}"
-    return 'The answer was not "yes", so nothing was changed.'
+        text = f"Please answer yes or no. {prompt}"
+    return 'the answer was not "yes"'

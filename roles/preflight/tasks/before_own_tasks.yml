@@ -10,7 +10,7 @@
   ansible.builtin.meta: end_play
   when: exchange_roll_check_mode
 
-- name: Return interrupted servers to service
+- name: Read the server
   block:
     - name: Log on, and read the server
       ansible.builtin.import_role:
@@ -20,31 +20,14 @@
       vars:
         exchange_roll_lookback: "{{ preflight_lookback }}" # Hours of the event log to search for backups
 
-    - name: Restore mail service after an interrupted run
-      ansible.builtin.include_role:
-        name: mailops.exchange.exchange_roll
-        tasks_from: run/interrupted_server
-        rolespec_validate: false
-      # If the inventory has two names for a server, both have `must_return`, but only one is in `to_return`.
-      when: exchange_roll_server.must_return and inventory_hostname in exchange_roll_survey.to_return
-
   rescue:
     - name: Report the error, and let the preflight checks decide whether the run continues
       ansible.builtin.debug:
         msg: >-
           {{ inventory_hostname }}: {{ exchange_roll_failure }} The preflight checks decide whether the run continues.
-      when: not exchange_roll_way.failure | default('') # The next task reports a failed reinstall.
 
-# run/interrupted_server sets exchange_roll_way.failure if an update was being installed again, and its installer has
-# failed. The plan would not notice that, because the server is back in service.
-- name: Stop if the installer of an interrupted reinstall has failed
-  ansible.builtin.fail:
-    msg: "{{ preflight_failures | join(' ') }}"
-  vars:
-    preflight_ways_back: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_way', {}) }}"
-    preflight_failures: "{{ preflight_ways_back.values() | map(attribute='failure', default='') | select | list }}"
-  when: preflight_failures | length > 0
-  run_once: true
+- name: Return interrupted servers to service
+  ansible.builtin.import_tasks: early_return.yml
 
 # An interrupted server may be fully updated, but the user's tasks that follow the update have yet to run for it.
 - name: Record the interrupted servers # noqa: var-naming[no-role-prefix]

@@ -81,7 +81,7 @@ def test_only_yes_after_the_question_starts_the_update(tmp_path):
 def test_a_run_that_is_piped_into_tee_does_not_ask(tmp_path):
     with shell(tmp_path) as (_lab, bash):
         bash.sendline(f"{APPLY} | tee log")
-        assert bash.expect(["ex2 without asking", FIRST_STEP, PROMPT]) == 0
+        assert bash.expect(["without asking", FIRST_STEP, PROMPT]) == 0
         assert bash.expect([FIRST_STEP, PROMPT]) == 0
 
 
@@ -121,8 +121,9 @@ def test_a_run_that_was_sent_to_the_background_does_not_ask(tmp_path):
 
 
 @pytest.fixture
-def operator():
+def operator(tmp_path, monkeypatch):
     """Give the runs in this process a terminal, at which somebody types ``answer``."""
+    monkeypatch.chdir(tmp_path)
     with person_at_terminal() as person:
         yield person
 
@@ -147,7 +148,7 @@ def test_a_run_asks_before_its_wait_and_not_again(tmp_path, operator):
         operator.answer = "YES\n"
         assert starts(lab, **ASK, **TOMORROW)
     first, _second = operator.questions
-    for text in ("(KB5128895)", "Servers: ex2", "45 min: no mail", "does not ask again"):
+    for text in ("(KB5128895)", "Servers: ex2", "45 min: no mail", "asks nothing then"):
         assert text in first
     # The lab's backup is too old by tomorrow.
     assert "backup_system_state (ex2)" in first.partition("still have to pass")[2]
@@ -206,14 +207,31 @@ def test_the_run_after_a_pilot_and_a_reinstallation_ask(tmp_path, operator):
     assert "Servers: ex1" in operator.questions[1]
 
 
-@pytest.mark.explore(release=["now"])
-@pytest.mark.parametrize("window", [{}, TOMORROW], ids=["now", "before_the_window"])
-def test_a_rerun_after_a_kill_does_not_ask(tmp_path, operator, window):
-    with site(tmp_path) as lab:
+def test_a_rerun_returns_its_server_before_it_asks_whether_to_wait(tmp_path, operator):
+    with site(tmp_path, PAIR) as lab:
         interrupt(lab)
-        assert lab.run(extra={**ASK, **window}).status == 0
-    assert "ex2 without asking" in operator.screen
-    assert not operator.questions
+        rerun = lab.run(extra={**ASK, **TOMORROW}, between=partial(cancel_the_wait, lab))
+        assert not lab.world.referee.report()["violations"]
+    assert "Servers: ex1" in operator.questions[0]
+    assert len(operator.questions) == 1
+    assert not rerun.killed
+    assert rerun.outcome == "stopped"
+
+
+@pytest.mark.parametrize("is_approved", [True, False])
+def test_a_run_that_waits_without_a_question_says_whether_its_digest_fits(tmp_path, capsys, is_approved):
+    hook = {"mailops_exchange_hooks": {"before_turn": str(write(tmp_path, "hook.yml", [{"debug": {"msg": "a"}}]))}}
+    with site(tmp_path) as lab:
+        digest = lab.run("plan", extra=hook).plan["digest"]
+        if not is_approved:
+            write(tmp_path, "hook.yml", [{"debug": {"msg": "b"}}])
+        settings = {**hook, **TOMORROW, "approved_plan": digest}
+        assert lab.run(extra=settings, between=partial(cancel_the_wait, lab)).killed
+        verdict = " ".join(capsys.readouterr().out.split()).partition("About to install")[2]
+    assert "45 min: no mail" in verdict
+    assert "backup_system_state (ex2)" in verdict
+    assert ("Approved digest: fits" in verdict) is is_approved
+    assert ("custom tasks" in verdict.partition("WARNING: Unless the approved digest fits")[2]) is not is_approved
 
 
 def test_nobody_is_asked_by_a_check_an_approved_run_a_job_the_timer_or_an_import(tmp_path, operator, monkeypatch):

@@ -13,12 +13,17 @@ from unittest.mock import patch
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import terminal as terminals
 
 PROMPT = "Type yes to continue:"
+CONFIRMATION = "Type yes to confirm this, or no:"
+NAME = "Your name, for the change record:"
 
 
 @contextmanager
 def person_at_terminal():
-    """Yield somebody who types ``answer`` at each question, and remembers the ``questions``."""
-    person = SimpleNamespace(answer="no\n", questions=[], screen="")
+    """Yield somebody who types ``answer`` at each question, and remembers the ``questions``.
+
+    They type ``confirms`` when asked for a confirmation, and then their ``name``. Those prompts go into ``asked``.
+    """
+    person = SimpleNamespace(answer="no\n", confirms="yes\n", name="Dana\n", questions=[], asked=[], screen="")
     screen, terminal = os.openpty()
     ended = threading.Event()
 
@@ -32,6 +37,11 @@ def person_at_terminal():
                 person.questions.append(shown)
                 shown = ""
                 os.write(screen, person.answer.encode())
+            elif CONFIRMATION in shown or NAME in shown:
+                keys = person.name if NAME in shown else person.confirms
+                person.asked.append(shown)
+                shown = ""
+                os.write(screen, keys.encode())
 
     thread = threading.Thread(target=watch)
     thread.start()

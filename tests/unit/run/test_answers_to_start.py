@@ -6,7 +6,6 @@
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.start_question import (
-    UNFINISHED,
     Question,
     ask,
     before_wait,
@@ -16,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.values import read
 
 QUESTION = Question("KB1", ["ex1", "ex2"], "now")
-NOT_YES = 'The answer was not "yes", so nothing was changed.'
+NOT_YES = 'the answer was not "yes"'
 
 
 @pytest.mark.parametrize(
@@ -25,18 +24,13 @@ NOT_YES = 'The answer was not "yes", so nothing was changed.'
         (["y", "", "ja", "Yes"], ""),
         (["n", "NO"], NOT_YES),
         (["y"] * 10, NOT_YES),
-        ([None], "The question was cancelled, so nothing was changed."),
+        ([None], "the question was cancelled"),
     ],
 )
 def test_it_asks_until_the_answer_is_clear(answers: list[str | None], refusal: str) -> None:
     typed = iter(answers)
     assert ask(QUESTION, lambda text, seconds: next(typed)) == refusal
     assert list(typed) == []
-
-
-def test_a_skipped_question_names_the_servers() -> None:
-    line = QUESTION.describe_skipping(UNFINISHED)
-    assert line == "Updating ex1, ex2 without asking, because an interrupted update has to be finished."
 
 
 @pytest.mark.parametrize(

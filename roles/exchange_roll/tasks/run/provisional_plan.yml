@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Makes a plan for the question before the maintenance window, which shows its updates and its user downtime. The plan
-# is not saved, and the run makes another one when the window opens. The playbook start_run includes this file.
+# Makes a plan for the verdict before the maintenance window: the updates, the user downtime, and whether the approved
+# digest fits. It is not saved, and the run makes another one when the window opens. start_run includes this file.
 
 - name: Read the front-ends that --limit leaves out
   ansible.builtin.import_tasks: run/front_ends.yml
@@ -16,11 +16,14 @@
     estate: "{{ exchange_roll_estate }}"
     addon_commands: "{{ exchange_roll_addon_commands.keys() | list }}"
     gates: "{{ preflight_judged.outlook.gates }}"
+    approved_digest: "{{ exchange_roll_approved_plan }}"
+    approved_packed: "{{ [approved_plan_packed] if approved_plan_packed | default('', true) else [] }}"
+    left_out: "{{ exchange_roll_absent }}" # The servers that --limit excludes
     start_after: "{{ exchange_roll_run.start_after }}"
     stop_after: "{{ exchange_roll_run.stop_after }}"
   run_once: true
   register: exchange_roll_provisional
-  failed_when: false # There is time to fix the cause, and the question names it.
+  failed_when: false # There is time to fix the cause, and the verdict names it.
 
 - name: Forget those front-ends, which may change during the wait
   ansible.builtin.set_fact:

@@ -3,12 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Asks at the terminal whether the update may start (mailops_exchange_ask).
-# The playbook start_run imports this file before the wait for the maintenance window, and again after the plan.
-# The module asks only once, and as early as it can, because the operator may leave during the wait.
+# Says what the run is about to do, and asks at the terminal whether it may (mailops_exchange_ask).
+# The playbook start_run includes this file before the wait for the maintenance window, or else after the plan. So the
+# question comes as early as it can, because the operator may leave during the wait.
 
-- name: Ask before anything is changed
+- name: Say what the run is about to do, and ask before anything is changed
   mailops.exchange.start_question:
+    moment: "{{ 'before_start' if exchange_roll_planned else 'before_wait' }}"
     hosts: "{{ exchange_roll_estate.hosts }}" # The facts of each server
     # True if this run has already returned any server to service, which sets that server's exchange_roll_way.
     returned: >-
@@ -16,12 +17,20 @@
     planned: "{{ exchange_roll_planned or exchange_roll_provisional.provisional | default({}) }}"
     refusal: "{{ exchange_roll_provisional.msg | default('') }}"
     outlook: "{{ preflight_judged.outlook | default({}) }}" # The preflight checks before the wait
+    confirmed: "{{ preflight_judged.confirmed | default('') }}" # What the operator has just confirmed
     approved_digest: "{{ exchange_roll_approved_plan }}"
-    always: "{{ mailops_exchange_ask | default(none) | mailops.exchange.setting('ask') == 'always' }}"
-    settled: "{{ exchange_roll_question.settled | default(false) }}" # An earlier import has dealt with the question.
   vars:
     ends_playbook: true # For the callback: the summary at the end of the run reports this failure.
     stop_cause: declined # The change record reports the answer "no" as a declined run.
   register: exchange_roll_question
   run_once: true
-  when: exchange_roll_may_ask
+
+- name: Record the answer, or the servers for which the question is still to come
+  ansible.builtin.set_fact:
+    exchange_roll_run: >-
+      {{ exchange_roll_run
+         | mailops.exchange.run_after(
+             'asked',
+             declined=exchange_roll_question.declined | default(''),
+             awaiting_yes=exchange_roll_question.awaiting_yes | default([])) }}
+  run_once: true
