@@ -12,19 +12,22 @@ from ansible_collections.mailops.exchange.tests.lab.guides.practice import LAB, 
 from ansible_collections.mailops.exchange.tests.support.playbooks.guide_files import assert_printed
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, LIMIT, ROOT
 
+CONFIRM = "ansible-playbook mailops.exchange.confirm -e update=KB9900100 -e backup=system_state -e who=Rossi"
+"""This shell has no terminal, at which apply would ask."""
 MONTH = "sed -i 's/exchange-newest-su/[exchange-newest-su, windows-updates]/' inventory.yml"
 
 
 def guide_commands() -> list[str]:
-    """Return the commands of the guide's steps after `begin`. `confirm` gets the lab's update, and a name."""
+    """Return the commands of the guide's steps after `begin`."""
     page = (ROOT / "docs/first-update.md").read_text(encoding="utf-8")
-    steps = page.partition("\n## If you want")[0].replace("KB5999901", "KB9900100 -e who=Rossi")
+    steps = page.partition("\n## If you want")[0]
     return re.findall(r"^ansible-playbook (?:-k )?mailops\.exchange\.(?!begin).*", steps, re.MULTILINE)
 
 
 def test_the_commands_of_the_guides_work_in_the_shell_of_make_practice(tmp_path: Path) -> None:
     with practice_shell(tmp_path) as (shell, welcome):
         *preparation, pilot, apply, verify = guide_commands()
+        preparation += [CONFIRM, preparation[-1]]
         offered = [f"ansible-playbook -k mailops.exchange.{each}" for each in ("dress_rehearsal", "apply --check")]
         first_update = [*re.findall(r"ansible-playbook .*", welcome), *preparation, *offered, pilot, apply, verify]
         typed = [*first_update, MONTH, verify, apply, verify]
