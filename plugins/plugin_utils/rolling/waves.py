@@ -9,12 +9,15 @@ several of them to be updated at once.
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from itertools import takewhile
 
 from ..formats.rules import Name
 from .data_format import Turn
 
 Conflicts = Mapping[str, Mapping[str, Name]]
 """Host -> hosts of other units that must not be in the same wave, each with the rule that forbids it."""
+_MEMBER = "exchange_dag"
+"""The role of a DAG member."""
 
 
 def assign_waves(
@@ -28,6 +31,7 @@ def assign_waves(
     internet_facing: Collection[str] = frozenset(),
     last_units: Sequence[Sequence[Turn]] = (),
     unchecked: Collection[str] = frozenset(),
+    begun: Collection[str] = frozenset(),
 ) -> int:
     """Set ``wave``, ``canary`` and ``waits`` of each turn, and return how many waves have front-ends.
 
@@ -44,6 +48,7 @@ def assign_waves(
     * internet_facing: hosts of sites that are reached from the internet. Units with such a host come before all others.
     * last_units: units that come after ``units``, both among the internet-facing ones and among the others.
     * unchecked: hosts that have yet to pass the checks after an earlier run's installation. Their units come first.
+    * begun: hosts whose update was interrupted. They wait for no canary.
 
     A turn with ``goes_on`` leaves a group offline until the next turn of its unit. Such units come last, so that they
     never wait for a slower one meanwhile. Units whose group is already offline when the run begins (``down``) come
@@ -52,7 +57,7 @@ def assign_waves(
     for turn in [*front_ends, *(turn for unit in [*units, *last_units] for turn in unit)]:
         turn["canary"] = False
     front_ends = sorted(front_ends, key=lambda turn: bool(turn["set"]) or turn["host"] not in unchecked)
-    front_end_waves = _assign_front_end_waves(front_ends, serial_pools, lanes=lanes, canary=canary)
+    front_end_waves = _assign_front_end_waves(front_ends, serial_pools, begun, lanes=lanes, canary=canary)
     wave = front_end_waves
     needs_canary = {"units": canary, "last": canary}
     rule: Name | None = "front-ends"
@@ -61,7 +66,7 @@ def assign_waves(
             batch = [unit for unit in units_of_tier if _has_host_among(unit, internet_facing) is takes_internet_facing]
             if batch:
                 wave = _assign_unit_waves(
-                    batch, wave, conflicts or {}, rule, unchecked, lanes=lanes, canary=needs_canary[tier]
+                    batch, wave, conflicts or {}, rule, unchecked, begun, lanes=lanes, canary=needs_canary[tier]
                 )
                 needs_canary[tier] = False
                 rule = "mailbox-first"
@@ -104,17 +109,18 @@ def assign_wave(turn: Turn, wave: int, rule: Name | None) -> None:
 
 
 def _assign_front_end_waves(
-    front_ends: Sequence[Turn], serial_pools: Collection[str], *, lanes: int, canary: bool
+    front_ends: Sequence[Turn], serial_pools: Collection[str], begun: Collection[str], *, lanes: int, canary: bool
 ) -> int:
     """Put the front-ends into waves, and return the number of these."""
     without_pool = [turn for turn in front_ends if not turn["set"]]
     wave = 0
     roles_with_canary = list(dict.fromkeys(turn["role"] for turn in without_pool)) if canary else []
     for role in roles_with_canary:
-        canary_turn = next(turn for turn in without_pool if turn["role"] == role)
-        without_pool.remove(canary_turn)
-        assign_wave(canary_turn, wave, "canary")
-        canary_turn["canary"] = True
+        of_role = [turn for turn in without_pool if turn["role"] == role]
+        for canary_turn in [turn for turn in of_role if turn["host"] in begun] or of_role[:1]:
+            without_pool.remove(canary_turn)
+            assign_wave(canary_turn, wave, "canary")
+            canary_turn["canary"] = True
         wave += 1
 
     batch_size = lanes or len(without_pool) or 1
@@ -145,6 +151,7 @@ def _assign_unit_waves(
     conflicts: Conflicts,
     rule: Name | None,
     unchecked: Collection[str],
+    begun: Collection[str],
     *,
     lanes: int,
     canary: bool,
@@ -161,6 +168,16 @@ def _assign_unit_waves(
     remaining = [list(unit) for unit in units if unit and unit not in units_found_down]
     remaining.sort(key=lambda unit: not _has_host_among(unit, unchecked))
     if canary:
+        # An interrupted server returns to service first. If it gets its update meanwhile, it is the canary of its kind.
+        interrupted = [turns for unit in remaining if (turns := _take_interrupted_turns(unit, begun))]
+        if interrupted:
+            wave = _fill_lanes(interrupted, wave, conflicts, rule, lanes=lanes)
+            remaining = [unit for unit in remaining if unit]
+            rule = "canary"
+        tried = [turn for turns in interrupted for turn in turns if turn["install"]]
+        for turn in tried:
+            turn["canary"] = True
+
         # The canary of an earlier run has nothing to install any more, and is finished before the next one.
         leftovers = [unit for unit in remaining if _has_host_among(unit, unchecked) and not _has_installation(unit)]
         if leftovers:
@@ -168,7 +185,12 @@ def _assign_unit_waves(
             remaining = [unit for unit in remaining if unit not in leftovers]
             rule = "checks-first"
 
-        for role in dict.fromkeys(unit[0]["role"] for unit in remaining):
+        # A bad update costs no mail on a DAG member, so it is tried there first.
+        in_order = sorted(
+            remaining, key=lambda unit: not (_has_host_among(unit, unchecked) or unit[0]["role"] == _MEMBER)
+        )
+        tried_roles = {turn["role"] for turn in tried}
+        for role in dict.fromkeys(unit[0]["role"] for unit in in_order if unit[0]["role"] not in tried_roles):
             canary_unit = next((unit for unit in remaining if _has_installation(unit) and unit[0]["role"] == role), [])
             # Turns that only restore what an earlier run has left come before the first installation in the cluster.
             while canary_unit:
@@ -190,6 +212,18 @@ def _assign_unit_waves(
         wave = _fill_lanes(offline_units[begin : begin + batch_size], wave, conflicts, rule, lanes=lanes)
         rule = "lanes"
     return wave
+
+
+def _take_interrupted_turns(unit: list[Turn], begun: Collection[str]) -> list[Turn]:
+    """Remove the turns of interrupted hosts from the beginning of a unit, and return them.
+
+    A unit that keeps a group offline between its turns stays in one piece.
+    """
+    if any(turn.get("goes_on") for turn in unit):
+        return []
+    turns = list(takewhile(lambda turn: turn["host"] in begun, unit))
+    del unit[: len(turns)]
+    return turns
 
 
 def _fill_lanes(

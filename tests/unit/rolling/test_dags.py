@@ -415,3 +415,10 @@ def test_a_witness_is_updated_though_a_member_never_comes_back(members: int, spa
         (problem,) = refused(world)
         assert "-MailboxServer EX3 -ConfigurationOnly" in problem["remedy"]
         assert "leave mbx1 out" in problem["remedy"]
+
+
+def test_a_member_gets_the_update_before_a_standalone_server() -> None:
+    world = DagWorld()
+    world.server("aa")
+    world.dag("DAG1", plain(2, {"DB01": "12"}, witness="FS1"))
+    assert world.plan()["waves"] == [["ex2"], ["aa"], ["ex1"]]

@@ -53,3 +53,26 @@ def test_an_unchecked_server_stays_the_canary_while_it_installs(installs, canari
     assign_waves([], [[planned] for planned in turns], lanes=0, canary=True, unchecked=["b"])
     assert [planned["wave"] for planned in turns] == [1, 0]
     assert [planned["host"] for planned in turns if planned["canary"]] == canaries
+
+
+def test_interrupted_servers_wait_for_no_canary():
+    units = [[turn("a")], [turn("b1", role="node"), turn("b2", role="node")], [turn("c1", role="node")]]
+    assign_waves([], units, lanes=0, canary=True, begun=["b1", "c1"])
+    assert {planned["host"]: planned["wave"] for unit in units for planned in unit} == {
+        "b1": 0,
+        "c1": 0,
+        "a": 1,
+        "b2": 2,
+    }
+
+
+def test_a_server_that_only_returns_is_no_canary():
+    turns = [turn("a"), turn("b"), turn("c", install=False)]
+    assign_waves([], [[planned] for planned in turns], lanes=0, canary=True, begun=["c"])
+    assert [planned["wave"] for planned in turns] == [1, 2, 0]
+
+
+def test_interrupted_front_ends_are_finished_together():
+    turns = [turn("a"), turn("b"), turn("c")]
+    assign_waves(turns, [], lanes=0, canary=True, begun=["b", "c"])
+    assert [planned["wave"] for planned in turns] == [1, 0, 0]
