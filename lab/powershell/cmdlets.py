@@ -84,6 +84,7 @@ def _get_exchange_server(organization: Organization, here: Server, parameters: P
             "IsExpiredExchangeTrialEdition": False,
             "DataCollectionEnabled": False,
             "MitigationsApplied": strings(*server.mitigations),
+            "MitigationsBlocked": strings(*server.blocked_mitigations),
             **head_of(organization, server),
         }
         if server.role == "Mailbox" and server.version[:2] == (15, 0):

@@ -159,6 +159,12 @@ organization:
           type: list
           elements: str
           returned: always
+        blocked_mitigations:
+          description: Mitigations that an administrator has blocked, so that this service does not apply them.
+          type: list
+          elements: str
+          returned: always
+          version_added: 3.0.0
         site:
           description: The Active Directory site.
           type: str

@@ -87,6 +87,7 @@ class OrganizationServer(Aspects):
     roles: list[str]
     site: str | None
     mitigations: list[str]
+    blocked_mitigations: NotRequired[list[str]]
     dag: str | None
     activation_policy: str | None
 

@@ -2,12 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What an administrator has to clean up after an update: a failed end of Setup, and needless overrides."""
+"""What an administrator has to see to after an update: a failed end of Setup, mitigations, a trial, and overrides."""
 
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..formats.organization import SettingOverride
 from ..formats.results import FollowUp
+from ..updates import product_key
+from ..updates.kinds import kind_of
 from ..updates.setup_log import LOG_PATH
 from ..updates.versions import build_numbers
 from ..wording.follow_up_tasks import task_for
@@ -17,6 +19,7 @@ from .model import View, read_data
 def manual_cleanup(view: View) -> Iterator[FollowUp | str]:
     """Yield the tasks that remain after the run: what, why, and how."""
     yield from _late_failures(view)
+    yield from _protections_and_licences(view)
     yield from _needless_workarounds(view)
 
 
@@ -29,6 +32,36 @@ def _late_failures(view: View) -> Iterator[FollowUp]:
                     f"Setup for {key} has failed after its last role, so no run repeats it. Read the end of "
                     f"{LOG_PATH}, and complete the step that has failed.",
                 )
+
+
+def _protections_and_licences(view: View) -> Iterator[FollowUp]:
+    """Name what the cmdlets show. Only Microsoft's current list says which mitigations a server needs."""
+    for host in view.readable_hosts:
+        server = view.organization_servers.get(view.computer_name(host))
+        if server is None:
+            continue
+
+        blocked = server.get("blocked_mitigations", [])
+        if blocked:
+            yield task_for(
+                host,
+                f"It has blocked mitigations: {', '.join(blocked)}. Compare them with Microsoft's current list "
+                "(Get-Mitigations.ps1), and unblock those that it still needs.",
+            )
+
+        # The service also lists its own test, which protects nothing [V, Microsoft's page on the service].
+        applied = [name for name in server["mitigations"] if name not in blocked and not name.startswith("PING")]
+        # V: microsoft/CSS-Exchange, issue 378
+        if applied and any(kind_of(update).is_cumulative_update for update in view.chain(host)):
+            yield task_for(
+                host,
+                f"A cumulative update can erase mitigations. Afterwards, check that these are back: "
+                f"{', '.join(applied)} (Get-Mitigations.ps1, and the rules of URL Rewrite in IIS).",
+                "mitigations",
+            )
+
+        if product_key.has_new_keys(server["version"]) and product_key.is_trial(server["edition"]):
+            yield task_for(host, product_key.TRIAL_EDITION)
 
 
 def _needless_workarounds(view: View) -> Iterator[str]:

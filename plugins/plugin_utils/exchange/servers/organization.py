@@ -171,8 +171,6 @@ def read_routes(shell: ExchangeShell) -> Routes:
 def _server_facts(answer: Answer) -> OrganizationServer:
     version = values.version(answer.value("AdminDisplayVersion"))
     product, update = product_and_cu(version)
-    # Nothing depends on this value, so an unexpected one does not stop a run.
-    mitigations = _read_or_report(partial(answer.value, "MitigationsApplied"), "", []) or []
     return {
         "name": answer["Name"],
         "fqdn": str(answer.value("Fqdn", answer["Name"])).lower(),
@@ -183,10 +181,16 @@ def _server_facts(answer: Answer) -> OrganizationServer:
         "edition": answer.value("Edition"),
         "roles": [role.lower() for role in values.split_list(answer.value("ServerRole"))],
         "site": str(answer.value("Site") or "").rpartition("/")[2] or None,
-        "mitigations": [str(mitigation) for mitigation in mitigations],
+        "mitigations": _mitigations(answer, "MitigationsApplied"),
+        "blocked_mitigations": _mitigations(answer, "MitigationsBlocked"),
         "dag": None,
         "activation_policy": None,
     }
+
+
+def _mitigations(answer: Answer, field: str) -> list[str]:
+    """Return a list of mitigations. Only follow-up tasks depend on it, so an unexpected value does not stop a run."""
+    return [str(mitigation) for mitigation in _read_or_report(partial(answer.value, field), "", []) or []]
 
 
 # ---- one server, aspect by aspect ----------------------------------------------------------------------------
