@@ -10,12 +10,12 @@
   vars:
     share: \\files.contoso.example\updates
   block:
-    - name: Install Visual C++ 2013
+    - name: Install Visual C++ v14
       ansible.windows.win_package:
-        path: '{{ share }}\vcredist_x64.exe'
+        path: '{{ share }}\vc_redist.x64.exe'
         arguments: /install /quiet /norestart
         verify_signature: true
-      when: not visual_cpp.stat.exists
+      when: lacks_visual_cpp
 
     - name: Install IIS URL Rewrite
       ansible.windows.win_package:

@@ -7,9 +7,13 @@
 framework: {key: 'HKLM\SOFTWARE\Microsoft\NET Framework Setup\NDP\v4\Full', release: 528449, older: 461814}
 # Keys of programs, each with its version, and files in System32 [V, public installation scripts; published setup logs].
 keys:
+  vc14: ['HKLM\SOFTWARE\WOW6432Node\Microsoft\VisualStudio\14.0\VC\Runtimes\x64', v14.52.37025.00]
   ucma: ['HKLM\SOFTWARE\Microsoft\UCMA\{902F4F35-D5DC-4363-8671-D5EF0D26C21D}', 5.0.8308.0]
   url_rewrite: ['HKLM\SOFTWARE\Microsoft\IIS Extensions\URL Rewrite', 7.2.1993]
-files: {vc2012: msvcr110.dll, vc2013: msvcr120.dll, cluster_tool: cluster.exe}
+files: {vc2012: msvcr110.dll, vc2013: msvcr120.dll, cluster_tool: cluster.exe, vc14: vcruntime140.dll}
+versions: {vc14: 14.52.37025.0}
+# From SE CU1 on, setup asks for Visual C++ v14, and no longer for these [V, the vendor's post on CU1; its CSS-Exchange].
+since_cu1: {asked: [vc14], dropped: [vc2013, ucma]}
 # Not on an Edge Transport server [V], nor with the management tools alone [V for vc2013, I for the others].
 not_on: {edge: &without [vc2013, ucma, url_rewrite, cluster_tool], tools: *without}
 # Folders of Unified Messaging [V, the vendor's check before a setup].
@@ -27,6 +31,7 @@ products:
 rules:
   framework: [MinimumFrameworkNotInstalled, This computer requires a newer version of .NET Framework.]
   vc2013: [VC2013RedistDependencyRequirement, Visual C++ 2013 Redistributable Package is required.]
+  vc14: [VCRedistDependencyRequirement, Visual C++ v14 Redistributable Package is required.]  # its name: U
   ucma: [UcmaRedistMsi, "This computer requires the Microsoft Unified Communications Managed API 4.0, Core Runtime 64-bit."]
   url_rewrite: [IISURLRewriteNotInstalled, The IIS URL Rewrite Module is required.]
   cluster_tool: [RsatClusteringCmdInterfaceInstalled, The Windows component RSAT-Clustering-CmdInterface isn't installed.]

@@ -10,8 +10,10 @@ can fail (`at` of a fault) while it checks the `prerequisites`, when the `servic
 are removed, when the new ones are `unpacked`, at each role, and before it is `restoring` the services.
 
 No source says whether there are watermarks before the first role, so `setup.watermarks` of an estate chooses that.
+Nor does one say what Setup does without the new product key of Subscription Edition CU1: `setup.without_key` chooses.
 """
 
+import re
 from datetime import UTC, datetime
 lazy from collections.abc import Sequence
 
@@ -24,7 +26,7 @@ from .edge import ROLE as EDGE
 from .installer import FIRST_PAGE, SUCCESS, WITHOUT_RESULT, Installation, unless_denied
 from .modern_exchange import TOOLS, cumulative, products, service_rows, show_version
 from .preparation import lacking, prepare
-from .prerequisites import cannot_remove, refused
+from .prerequisites import cannot_remove, is_since_cu1, refused
 from .programs import set_exchange_files
 lazy from ..faults import Fault
 lazy from ..windows.services import Service
@@ -33,6 +35,8 @@ LOG = "C:\\ExchangeSetupLogs\\ExchangeSetup.log"
 #: Snapshot of the services' start types. Setup names such files by kind and time; that it deletes it at the end: [R].
 _NOTES = "C:\\ExchangeSetupLogs\\ServiceStartupMode.xml"
 _LICENCE = "/iacceptexchangeserverlicenseterms"
+#: [V, michelderooij/Install-Exchange15]
+_PRODUCT_KEY = re.compile(r"/productkey:\w{4}(-\w{4}){4}")
 _LINE = "*" * 46
 _HELP = "http://technet.microsoft.com/library(EXCHG.150)/ms.exch.setupreadiness"
 #: Services that it stops besides Exchange's own [V, reports on ExchangeDsc and CSS-Exchange, the vendor's manual].
@@ -48,6 +52,8 @@ _RULES = {
     " 'Enterprise Admins' group to continue.",
     "InstallWatermark": "A Setup failure previously occurred while installing a server role. Either run Setup again for"
     " just this role, or remove the role using Control Panel.",
+    # Its name and its words: [U]
+    "ProductKey": "A product key is required.",
     "GlobalUpdateRequired": "Global updates need to be made to Active Directory, and this user account isn't a member"
     " of the 'Enterprise Admins' group.",
 }
@@ -204,6 +210,8 @@ class CumulativeSetup(Installation):
         host = self._host
         for role in table("exchange_today")["roles"][host.role]:
             host.more.configured_builds.setdefault(role, cumulative(host))
+        if self._lacks_key() and host.setup.get("without_key", "trial") == "trial":
+            host.edition = "standard_evaluation"
         host.product = str(self._package["product"])
         host.exchange_build = str(self._package["build"])
         self._bring(removed=False)
@@ -267,14 +275,22 @@ class CumulativeSetup(Installation):
         self._line(f"The locally installed version is {cumulative(host)}.")
         return True
 
+    def _lacks_key(self) -> bool:
+        """Return whether the server needs a new product key, and the command line has none."""
+        host = self._host
+        needs_key = is_since_cu1(self._package["build"]) and not is_since_cu1(host.exchange_build)
+        return needs_key and host.role != TOOLS and not any(map(_PRODUCT_KEY.fullmatch, self._switches))
+
     def _failed_rules(self) -> list[str]:
         """Return the prerequisites that are not met."""
         host = self._host
         account = self._context.account
         self._line("Performing Microsoft Exchange Server Prerequisite Check", 1)
-        found = list(refused(host))
+        found = list(refused(host, self._package["build"]))
         if host.exchange_upgrade == "Install":
             found.append("InstallWatermark")
+        if self._lacks_key() and host.setup.get("without_key") == "refused":
+            found.append("ProductKey")
         if host.pending_restart:
             found.append("PendingRebootWindowsComponents")
         if any(process.image.lower() == "powershell.exe" for process in host.processes):
@@ -294,7 +310,7 @@ class CumulativeSetup(Installation):
 
     def _not_begun(self, rules: list[str]) -> int:
         pid = next((each.pid for each in self._host.processes if each.image.lower() == "powershell.exe"), 0)
-        texts = {**_RULES, **refused(self._host)}
+        texts = {**_RULES, **refused(self._host, self._package["build"])}
         for rule in rules:
             self._line(f"[REQUIRED] {texts[rule].format(pid=pid)}", 1)
             self._line(f"Help URL: {_HELP}.{rule}.aspx", 1)

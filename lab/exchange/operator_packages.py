@@ -12,6 +12,7 @@ from typing import Any
 from ..tables import table
 from .installations import is_program
 from .installations import run as run_installer
+from .prerequisites import is_since_cu1
 lazy from ..windows.files import Entry
 lazy from ..world import Context, World
 
@@ -84,7 +85,8 @@ def answers(context: Context, program: str) -> list[str]:
         return []
     if package["kind"] == "cumulative_update":
         choice = "" if package["license"] == "plain" else "_DiagnosticDataOFF"
-        return ["/Mode:Upgrade", f"/IAcceptExchangeServerLicenseTerms{choice}"]
+        key = ["/ProductKey:OPER-ATOR-FAKE-KEY0-2956"] if is_since_cu1(package["build"]) else []
+        return ["/Mode:Upgrade", f"/IAcceptExchangeServerLicenseTerms{choice}", *key]
     if package.get("form") != "security_update":
         return ["/norestart"]
     # The .exe takes no other switch.

@@ -50,7 +50,7 @@ def place_files(host: Host) -> None:
     for word, name in table("prerequisites")["files"].items():
         path = f"{host.system_root}\\system32\\{name}"
         if _there(host, word):
-            host.files.write_virtual(path, 849360)
+            host.files.write_virtual(path, 849360, tag={"version": table("prerequisites")["versions"].get(word, "")})
         elif host.files.exists(path):
             host.files.delete(path)
     speech = host.role != "tools" and host.product in table("prerequisites")["speech"]["of"]
@@ -62,10 +62,16 @@ def place_files(host: Host) -> None:
             host.files.write_virtual(f"{host.system_root}\\Installer\\{row['package']}", 7340032)
 
 
-def refused(host: Host) -> dict[str, str]:
-    """Return the rules of setup that are not met, with their messages."""
+def is_since_cu1(build: str) -> bool:
+    """Return whether a build is that of Subscription Edition CU1, or a later one."""
+    return tuple(map(int, build.split("."))) >= (15, 2, 2956)
+
+
+def refused(host: Host, build: str) -> dict[str, str]:
+    """Return the rules that the setup of a build finds unmet, with their messages."""
     data = table("prerequisites")
-    asked = [word for word in data["rules"] if word not in data["not_on"].get(host.role, ())]
+    left_out = [*data["not_on"].get(host.role, ()), *data["since_cu1"]["dropped" if is_since_cu1(build) else "asked"]]
+    asked = [word for word in data["rules"] if word not in left_out]
     rules = [data["rules"][word] for word in asked if not _there(host, word)]
     rules += [
         rule for name, rule in data["services"].items() if name in host.services and not host.service_running(name)

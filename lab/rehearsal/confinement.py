@@ -35,7 +35,7 @@ _SETTINGS = tuple(
     _PREFIX + name
     for name in (
         *("shell", "directory", "setup_user", "setup_password", "netbios_name", "smb_port", "web_port", "mail_port"),
-        *("share_address", "share_port", "share_user", "share_password"),
+        *("share_address", "share_port", "share_user", "share_password", "product_key"),
     )
 )
 

@@ -29,7 +29,7 @@ GRACE = 5.0
 
 
 _COLLECTIONS = "ANSIBLE_COLLECTIONS_PATH"
-_SECRET = re.compile("pass|secret|token|credential|private_?key", re.IGNORECASE)
+_SECRET = re.compile("pass|secret|token|credential|(private|product)_?key", re.IGNORECASE)
 
 
 class NoAnsible(Exception):

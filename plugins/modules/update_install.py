@@ -94,6 +94,13 @@ options:
         command runs.
       - By default C(mailops_exchange_setup_password).
     type: str
+  product_key:
+    description:
+      - The server's new product key, for an upgrade of Exchange 2019 or Subscription Edition RTM to CU1 or later. The
+        job appends it to Setup's command line as C(/ProductKey). Other updates do not use it.
+      - By default C(mailops_exchange_product_key).
+    type: str
+    version_added: 3.0.0
   pages:
     description:
       - Only the collection's roles need this option.

@@ -19,6 +19,7 @@ from ipaddress import ip_address
 from urllib.parse import quote
 from xml.sax.saxutils import escape
 
+from ..hosts.redaction import hide_product_keys
 from .known_words import Words
 
 REMOVED = "removed"
@@ -175,6 +176,7 @@ class Pseudonymiser:
         )
 
     def _without_secrets(self, text: str) -> str:
+        text = hide_product_keys(text)
         return self._secrets.sub(REMOVED, text) if self._secrets else text
 
     def _replace_pieces(self, text: str, replace_piece: Callable[[re.Match[str]], str]) -> str:

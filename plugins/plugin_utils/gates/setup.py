@@ -14,10 +14,12 @@ from ..formats.host import DirectoryServer, SetupPrerequisites
 from ..formats.incoming import read_as
 from ..formats.update import Update
 from ..hosts.process_names import running
+from ..updates import product_key
 from ..updates.broken_updates import half_installed_updates
 from ..updates.kinds import kind_of
-from ..updates.versions import build_numbers
+from ..updates.versions import build_numbers, version_tuple
 from ..wording.lists import join_names
+from ..wording.servers import same_server
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, read_data
 
 _CHECK_MANUALLY = "Check it manually before the run."
@@ -40,7 +42,7 @@ _EXEMPT_FROM_POLICY = (
 
 
 def prerequisites(view: View) -> Iterator[Finding]:
-    """Check that Windows has the .NET Framework, runtimes, features and services that setup needs."""
+    """Check the .NET Framework, runtimes, features and services that setup needs, and its key."""
     yield from _script_policy_warnings(view)
 
     for host, updates in _hosts_with_cumulative_updates(view):
@@ -52,10 +54,11 @@ def prerequisites(view: View) -> Iterator[Finding]:
         is_edge_or_tools = not view.is_known_to_cmdlets(host)
         problems = [
             *_framework_problems(setup_facts["framework"], updates),
-            *_missing_programs(setup_facts["found"], updates[-1], is_edge_or_tools=is_edge_or_tools),
+            *_missing_programs(setup_facts, updates, is_edge_or_tools=is_edge_or_tools),
             *_missing_folders(setup_facts),
             *_missing_rights(setup_facts),
             *_shared_ports(view, host),
+            *_product_key_problems(view, host, updates[-1]),
         ]
         if not _has_unfinished_setup(view, host):
             problems += _service_problems(view, host)
@@ -75,6 +78,29 @@ def prerequisites(view: View) -> Iterator[Finding]:
                 f"Make sure that their vendors support {updates[-1]['title']}. If transport does not start "
                 f"afterwards: Disable-TransportAgent {quote(agents[0])}.",
             )
+
+
+def _product_key_problems(view: View, host: str, update: Update) -> Iterator[tuple[str, str]]:
+    """Yield what is wrong with the key for a Setup that the run starts itself. An operator enters it in Setup."""
+    if view.setup_method == "operator" or "install_update" in view.replaced_steps.get(host, ()):
+        return
+    exchange = view.readable_hosts[host]["exchange"]
+    if problem := product_key.find_problem(update, exchange, view.setting("product_key"), _count_databases(view, host)):
+        yield problem
+
+
+def _count_databases(view: View, host: str) -> int:
+    """Return the number of databases with a copy on a server. A recovery database does not count for a licence."""
+    computer = view.computer_name(host)
+    databases = (view.organization["databases"] if view.organization else None) or {}
+    active = {name for name, database in databases.items() if same_server(database.get("server", ""), computer)}
+    copied = {
+        name
+        for dag in view.dags.values()
+        for name, database in dag["databases"].items()
+        if any(same_server(member, computer) for member in database["copies"])
+    }
+    return len((active | copied) - {name for name, database in databases.items() if database.get("recovery")})
 
 
 def _script_policy_warnings(view: View) -> Iterator[Finding]:
@@ -285,12 +311,22 @@ def _framework_problems(release: int | None, updates: list[Update]) -> Iterator[
             )
 
 
-def _missing_programs(installed: list[str], update: Update, *, is_edge_or_tools: bool) -> Iterator[tuple[str, str]]:
-    """Yield the programs that setup needs, and that are not installed."""
+def _missing_programs(
+    setup_facts: SetupPrerequisites, updates: list[Update], *, is_edge_or_tools: bool
+) -> Iterator[tuple[str, str]]:
+    """Yield the programs that the setup of any of these updates needs, and that are missing or too old."""
     for key, row in read_data("setup.yml")["programs"].items():
-        is_required = _is_at_least(row["from"], update) and not _is_at_least(row.get("until") or {}, update)
-        if is_required and key not in installed and (row["edge"] or not is_edge_or_tools):
-            yield f"{row['title']} is missing", f"Install {row['title']}: {row['get']}."
+        is_required = any(
+            _is_at_least(row["from"], update) and not _is_at_least(row.get("until") or {}, update) for update in updates
+        )
+        if not is_required or (is_edge_or_tools and not row["edge"]):
+            continue
+        remedy = f"Install {row['title']}: {row['get']}."
+        version = setup_facts.get("versions", {}).get(key)
+        if not version and key not in setup_facts["found"]:
+            yield f"{row['title']} is missing", remedy
+        elif version and version_tuple(version) < version_tuple(row["least"]):
+            yield f"{row['title']} has version {version}, and {row['least']} is required", remedy
 
 
 def _missing_folders(setup_facts: SetupPrerequisites) -> Iterator[tuple[str, str]]:

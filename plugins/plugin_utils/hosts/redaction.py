@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Removal of secrets from texts that people read, in every form that a command line may contain."""
 
+import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
@@ -10,6 +11,7 @@ from .console.commands import escape, secret
 from .errors import Refused
 
 HIDDEN = "********"
+_PRODUCT_KEY = re.compile(r"(?<![\w-])[A-Za-z0-9]{4,5}(?:-[A-Za-z0-9]{4,5}){4}(?![\w-])")
 
 
 def hide(text: str, secrets: Sequence[str]) -> str:
@@ -17,6 +19,15 @@ def hide(text: str, secrets: Sequence[str]) -> str:
     for form in _forms(tuple(secrets)):
         text = text.replace(form, HIDDEN)
     return text
+
+
+def hide_product_keys(text: str) -> str:
+    """Return a text without product keys, which Setup's log keeps for runs that do not know them.
+
+    A name can have the same form, so only lines that speak of a key are changed.
+    """
+    lines = text.split("\n")
+    return "\n".join(_PRODUCT_KEY.sub(HIDDEN, line) if "key" in line.casefold() else line for line in lines)
 
 
 @lru_cache(maxsize=64)

@@ -10,17 +10,19 @@ from typing import Any
 
 HIDDEN = "********"
 _SECRET_NAME = re.compile(
-    r"passw|passwd|passphrase|secret|token|credential|private_?key|(?<![a-z])(?:pwd|pass)(?![a-z])", re.IGNORECASE
+    r"passw|passwd|passphrase|secret|token|credential|(?:private|product)_?key|(?<![a-z])(?:pwd|pass)(?![a-z])",
+    re.IGNORECASE,
 )
 # A value as people and command lines write it. Each character with a meaning in cmd.exe has a ^ before it, including
 # the quotation marks around the value. Quotation marks inside follow a backslash (``hosts/console/commands.py``).
 # ``*+`` does not try other readings of the same text, because their number would double with each ``^\a``. Any local
 # account of a server can write such a text into an event log.
 _VALUE = r"""(?:\^"(?:\^?\\\^?.|\^[^"]|[^"^\\])*+\^"|"(?:\\.|[^"\\])*"|'[^']*'|[^\s"']+)"""
-# A password in a command line (schtasks /rp, net use) or in words ("password: x", "pwd=x").
+# A secret in a command line (schtasks /rp, net use, Setup) or in words ("password: x", "pwd=x").
 _PASSWORD_IN_TEXT = re.compile(
     rf"""
     ( /rp[ :]+
+    | /ProductKey:
     | \b(?:password|passwd|passphrase|pwd|pass|secret)\b["']?\s*[:=]\s*
     | \bnet1?(?:\.exe)?\s+use\s+(?:(?:[a-z]:|\*)\s+)?(?:"\\\\[^"]*"|\\\\\S+)\s+(?!/)
     ) {_VALUE}""",

@@ -18,7 +18,7 @@ from ..gates.authentication import SERVER_AUTHENTICATION
 from ..gates.model import preflight_facts, read_data
 from ..settings.spec import PREFIX
 from ..updates.procedures import PROCEDURES, procedure_of
-from ..updates.versions import is_modern
+from ..updates.versions import is_modern, version_tuple
 from . import machines
 from .observed_servers import EstateNames, EstatePart, ObservedServers, hours
 
@@ -238,7 +238,12 @@ def _missing_prerequisites(setup: Mapping[str, Any]) -> list[str]:
         return []
     programs = read_data("setup.yml")["programs"]
     minimum_framework = read_data("setup.yml")["releases"]["4.8"]
-    missing = [program for program in programs if program not in setup["found"]]
+    missing = [program for program, row in programs.items() if "least" not in row and program not in setup["found"]]
+    missing += [
+        program
+        for program, version in setup.get("versions", {}).items()
+        if version_tuple(version) < version_tuple(programs[program]["least"])
+    ]
     if (setup["framework"] or 0) < minimum_framework:
         missing.append("framework")
     if setup["lost_packages"]:

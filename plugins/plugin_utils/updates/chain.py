@@ -402,7 +402,7 @@ class Chain:
                 "the one that applies to it.",
             )
             return False
-        if missing_choices := cumulative.missing_choices(entry):
+        if missing_choices := cumulative.missing_choices(entry, self.exchange):
             self.problems.add(self.host, *missing_choices)
 
         obstacle = levels.not_installable_reason(entry, self.level)

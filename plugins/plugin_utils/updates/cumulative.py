@@ -13,6 +13,7 @@ from collections.abc import Mapping, Sequence
 from ..formats.host import Exchange
 from ..formats.update import Update
 from ..wording.advice import RESTART_IF_ASKED
+from . import product_key
 from .kinds import kind_of
 from .versions import build_numbers
 
@@ -22,9 +23,17 @@ _QUESTIONS = {
         "whether it enables Extended Protection (true, false, or except_ews for all but EWS at the front end), which "
         "blocks clients if a device between them and the server terminates TLS"
     ),
+    product_key.CHOICE: (
+        "whether the server gets its new product key from mailops_exchange_product_key (setting), from you afterwards "
+        "(manual), or needs none, as for hybrid management (not_needed)"
+    ),
 }
 """The choices that a setup needs from the operator: key below ``choices`` -> the question."""
-CHOICES = {"diagnostic_data": (True, False), "extended_protection": (True, False, "except_ews")}
+CHOICES: dict[str, tuple[bool | str, ...]] = {
+    "diagnostic_data": (True, False),
+    "extended_protection": (True, False, "except_ews"),
+    product_key.CHOICE: (product_key.SETTING, product_key.MANUAL, product_key.NOT_NEEDED),
+}
 """The possible values of each choice."""
 
 DIRECTORY_PARTS = ("schema", "organization", "domain")
@@ -133,9 +142,11 @@ def unprepared_parts(required: Mapping[str, int], numbers: Mapping[str, int | No
     return [part for part in DIRECTORY_PARTS if (numbers.get(part) or 0) < required[part]]
 
 
-def missing_choices(update: Update) -> tuple[str, str] | None:
-    """Return which choices the operator still has to make for a setup, and where, or None if there are none."""
-    undecided = [name for name, chosen in update["choices"].items() if chosen is None]
+def missing_choices(update: Update, exchange: Exchange) -> tuple[str, str] | None:
+    """Return which choices the operator still has to make for a server's setup, and where, or None."""
+    undecided = [name for name, chosen in update["choices"].items() if chosen is None and name != product_key.CHOICE]
+    if product_key.is_asked(update, exchange) and update["choices"].get(product_key.CHOICE) is None:
+        undecided.append(product_key.CHOICE)
     if not undecided:
         return None
     return (

@@ -12,7 +12,7 @@ from ..formats.results import FollowUp
 from ..formats.update import FinalLevel, Update
 from ..wording.advice import APPLY, Command, advise
 from ..wording.follow_up_tasks import task_for
-from . import levels, security, versions
+from . import levels, product_key, security, versions
 from .harmful import describe_harm
 from .kinds import kind_of
 from .lost_fixes import find_lost_fixes
@@ -39,9 +39,24 @@ def follow_up_tasks(exchange: Exchange, keys: Sequence[str], catalogue: Entries)
     skipped = [entry for build in builds for entry in _security_updates_between(catalogue, exchange["build"], build)]
     texts = [entry["afterwards"] for entry in (*skipped, *entries) if entry["afterwards"]]
     tasks = list(dict.fromkeys(texts))
+    if any(product_key.is_left_to_site(entry, exchange) for entry in entries):
+        tasks.append(product_key.ENTER_KEY)
     if builds and exchange["role"] != "tools":
         tasks.append(HEALTH_CHECKER)
     return tasks
+
+
+def product_key_notices(
+    hosts: Mapping[str, HostFacts], hosts_by_update: Mapping[str, Collection[str]], catalogue: Entries
+) -> list[str]:
+    """Return which servers a plan brings to new product keys. The answer may be that for an earlier update."""
+    notices = []
+    for key, planned in hosts_by_update.items():
+        update = catalogue[key]
+        if names := sorted(host for host in planned if product_key.is_asked(update, hosts[host]["exchange"])):
+            answer = update["choices"].get(product_key.CHOICE)
+            notices.append(f"{', '.join(names)}: {update['title']} takes a new product key. You chose: {answer}.")
+    return notices
 
 
 def restart_tasks(hosts: Mapping[str, HostFacts], planned: Collection[str], catalogue: Entries) -> list[FollowUp]:

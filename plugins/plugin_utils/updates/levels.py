@@ -235,7 +235,7 @@ def not_applicable_reason(update: Update, exchange: Exchange, host: str) -> tupl
     if fits and kind.is_security_update and not security.is_for_same_cu(update, exchange["build"]):
         return security.wrong_cu_problem([update], exchange["build"], exchange["cumulative_update"])
     if fits:
-        return cumulative.missing_choices(update)
+        return cumulative.missing_choices(update, exchange)
     if kind.is_cumulative_update:
         return cumulative.no_upgrade_path(update, str(exchange["product"]), exchange["build"])
     system = exchange["os"]

@@ -21,6 +21,8 @@ awx_setup_instance_groups: []
 awx_setup_credentials: []
 # Separate accounts for Exchange Setup and the package share: setup_user, setup_password, share_user, share_password
 awx_setup_accounts: {}
+# New product key of all servers, for Subscription Edition CU1. Keys that differ by server belong in the inventory's vault
+awx_setup_product_key: ""
 # Domain controller: uri, user, password, ca_file
 awx_setup_directory: {}
 # Overwrite the passwords of existing credentials

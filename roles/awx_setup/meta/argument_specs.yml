@@ -24,7 +24,8 @@ argument_specs:
         description:
           - If set, the role writes its objects to this file as the variables of C(infra.aap_configuration), such as
             C(controller_templates), and does not contact AWX.
-          - The file contains no passwords. Its credentials refer to O(awx_setup_accounts) and O(awx_setup_directory).
+          - The file contains no passwords. Its credentials refer to O(awx_setup_accounts), O(awx_setup_product_key) and
+            O(awx_setup_directory).
           - Merge its lists into your own, and pass the files with your C(awx_setup_*) variables and their vault to the role
             C(infra.aap_configuration.dispatch).
         default: ""
@@ -70,6 +71,14 @@ argument_specs:
           setup_password: {description: Password of the Setup account., no_log: true}
           share_user: {description: Account that reads the package share.}
           share_password: {description: Password of the share account., no_log: true}
+      awx_setup_product_key:
+        description: >-
+          New product key of all servers, for the upgrade to Subscription Edition CU1 or later. If omitted, the role creates only the
+          credential type. Keys that differ by server belong in the inventory's vault.
+        type: str
+        default: ""
+        no_log: true
+        version_added: 3.0.0
       awx_setup_directory:
         description: Domain controller and account for reading Active Directory. If omitted, the role creates only the credential type.
         type: dict

@@ -81,6 +81,19 @@ awx_setup_credential_types:
         MAILOPS_EXCHANGE_SETUP_PASSWORD: !unsafe '{{ setup_password }}'
         MAILOPS_EXCHANGE_SHARE_USER: !unsafe '{{ share_user }}'
         MAILOPS_EXCHANGE_SHARE_PASSWORD: !unsafe '{{ share_password }}'
+  - name: "{{ awx_setup_prefix }} product key"
+    description: New product key of all servers, for the upgrade to Subscription Edition CU1 or later
+    kind: cloud
+    inputs:
+      fields:
+        - id: product_key
+          type: string
+          label: Product key
+          secret: true
+      required: [product_key]
+    injectors:
+      extra_vars:
+        mailops_exchange_product_key: !unsafe '{{ product_key }}'
   - name: "{{ awx_setup_prefix }} directory"
     description: Domain controller and account for reading Active Directory
     kind: cloud
@@ -127,6 +140,7 @@ awx_setup_credential_types:
 # Separate from their types, so that no loop shows a password
 awx_setup_values: >-
   {{ {awx_setup_prefix ~ ' accounts': awx_setup_accounts,
+      awx_setup_prefix ~ ' product key': {'product_key': awx_setup_product_key} if awx_setup_product_key else {},
       awx_setup_prefix ~ ' directory': awx_setup_directory,
       awx_setup_prefix ~ ' change record': {'folder': awx_setup_record_folder} if awx_setup_record_folder else {}} }}
 awx_setup_own_credentials: "{{ awx_setup_values | dict2items | selectattr('value') | map(attribute='key') }}"

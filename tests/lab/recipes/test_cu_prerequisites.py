@@ -17,13 +17,13 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.bench import b
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
 
 PAGE = "cu-prerequisites.md"
-LACKS = {"ex1": ["vc2013", "url_rewrite", "framework"], "ex2": ["url_rewrite"], "ex3": []}
+LACKS = {"ex1": ["vc14", "url_rewrite", "framework"], "ex2": ["url_rewrite"], "ex3": []}
 
 
 def estate() -> dict[str, Any]:
     hosts = {name: {"product": "2019", "build": "15.2.1544.25", "lacks": [*lacks]} for name, lacks in LACKS.items()}
     dag = {"members": [*LACKS], "databases": {"DB01": {"copies": [*LACKS]}}}
-    update = {"update": "exchange2019-cu15", "directory": {"prepared_for": "exchange2019-cu15"}}
+    update = {"update": "exchangese-cu1", "directory": {"prepared_for": "exchangese-cu1"}}
     return complete({"speed": 0, "hosts": hosts, "dags": {"DAG1": dag}, **update})
 
 
@@ -37,7 +37,7 @@ def test_each_member_gets_what_it_lacks_also_after_a_failed_installer(tmp_path: 
     ready, apply = commands(PAGE)
     with bench(estate(), tmp_path, extra=QUICK) as lab, windows_modules(lab) as windows:
         settings = copy_files(tmp_path)
-        together = lab.run("ready", extra=settings | {"mailops_exchange_update": "cu-prerequisites,exchange2019-cu15"})
+        together = lab.run("ready", extra=settings | {"mailops_exchange_update": "cu-prerequisites,exchangese-cu1"})
         assert "the check prerequisites fails on ex1, ex2" in together.record["readiness"]["fix"]
         answer = run_command(lab, ready, settings)
         assert answer.status == 0, problems(answer)

@@ -25,7 +25,7 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.bench import B
 Result = dict[str, Any]
 COLLECTION = "ansible.windows."
 INSTALLERS = {
-    "vcredist_x64.exe": "vc2013",
+    "vc_redist.x64.exe": "vc14",
     "rewrite_amd64_en-US.msi": "url_rewrite",
     "ndp48-x86-x64-allos-enu.exe": "framework",
 }

@@ -52,7 +52,7 @@ def test_a_german_server_gets_its_updates_through_every_hiccup(tmp_path: Path) -
         assert not any(each.left for each in lab.world.faults.faults)
         assert (seen.installed("ex1"), recorded(run), seen.restarts) == (MONTH, MONTH, ["ex1", "ex1"])
         left_out = {each["kb"]: each["reason"] for each in run.record["hosts"]["ex1"]["left_out"]}
-        assert (left_out, seen.violations()) == ({"KB2267602": "definitions", "KB9900103": "exchange"}, [])
+        assert (left_out, seen.violations()) == ({"KB2267602": "definitions", "KB5133455": "exchange"}, [])
 
 
 @pytest.mark.parametrize(("reject", "installed"), [("Preview", [DEFINITIONS, CU]), ("Intelligence", [CU])])

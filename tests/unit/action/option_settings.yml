@@ -261,6 +261,7 @@ update_install:
   - database_timeout <- database_timeout
   - method <- setup_method
   - password <- setup_password
+  - product_key <- product_key
   - timeout <- install_timeout
   - verify <- verify_package if set
 update_package:

@@ -21,6 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security 
 from ansible_collections.mailops.exchange.tests.support.data.signed_packages import medium, program
 
 KNOWN = load()
+CU1_SERVER = {"role": "mailbox", "build": "15.2.2956.6"}
 TITLE = "Security Update for Exchange Server Subscription Edition RTM (KB5128895)"
 
 
@@ -213,11 +214,11 @@ def test_a_cumulative_update_that_nobody_knew(
     assert entry["directory"] is None
     assert entry["result"] == {"build": ".".join(map(str, build))}
     assert can_upgrade(entry, "se", "15.2.2562.17")
-    assert missing_choices(entry)
+    assert missing_choices(entry, CU1_SERVER)
     site = packages.parent / "site.yml"
     site.write_text("exchange2019-cu15: {choices: {diagnostic_data: false, extended_protection: true}}", "utf-8")
     entry = load([str(packages), str(site)])[key]
-    assert missing_choices(entry) is None, "a site is asked once, not for each update"
+    assert missing_choices(entry, CU1_SERVER) is None, "a site is asked once, not for each update"
     assert entry["command"].endswith("_DiagnosticDataOFF")
 
 

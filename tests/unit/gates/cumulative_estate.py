@@ -19,7 +19,7 @@ RUNNING = {"state": "running", "start_type": "auto", "display_name": "..."}
 def estate(key: str, build: str, system: str = "server2022", **setup: Any) -> dict[str, Any]:
     """Return an estate with a server that gets this cumulative update."""
     given = of_today()
-    chosen = {"diagnostic_data": False, "extended_protection": True}
+    chosen = {"diagnostic_data": False, "extended_protection": True, "product_key": "manual"}
     update = {**KNOWN.get(key, KNOWN["exchange2019-cu15"]), "id": key, "package": given["updates"][0]["package"]}
     given["updates"] = [{**update, "choices": {name: chosen[name] for name in update["choices"]}}]
     host = given["hosts"]["ex1"]

@@ -219,3 +219,22 @@ def test_unread_facts_give_a_warning() -> None:
     assert closed(given) == set()
     results = {each["id"]: each["result"] for each in judged(given, STATEMENTS)["gates"] if each["id"] in GATES[:3]}
     assert set(results.values()) == {"warning"}
+
+
+@pytest.mark.parametrize(
+    ("version", "problem"),
+    [("14.52.37025.0", ""), ("14.60.1.0", ""), ("14.44.35211.0", "has version 14.44.35211.0"), ("", "is missing")],
+)
+def test_cu1_needs_visual_cpp_v14_and_none_of_the_earlier_runtimes(version: str, problem: str) -> None:
+    given = estate("exchangese-cu1", "15.2.2562.17", found=["url_rewrite", "cluster_tool"], versions={"vc14": version})
+    given["hosts"]["ex1"]["exchange"]["product"] = "se"
+    assert ("prerequisites" in closed(given)) == bool(problem)
+    assert problem in said(given, "prerequisites", "ex1")
+
+
+def test_each_cumulative_update_of_a_run_needs_its_own_runtimes() -> None:
+    given = estate("exchange2019-cu15", "15.2.1258.12", found=["vc2012", "ucma", "url_rewrite", "cluster_tool"])
+    given["updates"] += estate("exchangese-cu1", "15.2.1748.10")["updates"]
+    observed = said(given, "prerequisites", "ex1")
+    assert "Visual C++ 2013 runtime (x64) is missing" in observed
+    assert "Visual C++ v14 runtime (x64) is missing" in observed

@@ -126,6 +126,6 @@ def _to_argument_spec(options: Mapping[str, Any]) -> dict[str, OptionSpec]:
                 spec[name][key] = option[key]
         if "suboptions" in option:
             spec[name]["options"] = _to_argument_spec(option["suboptions"])
-        if "password" in name:
+        if "password" in name or name == "product_key":
             spec[name]["no_log"] = True
     return spec

@@ -79,6 +79,8 @@ UNUSED = {
     ],
     "update_install": [
         Unused("source verify method command", "state", ("cleared", "observed", "evaluated")),
+        Unused("product_key", "state", ("cleared", "observed", "evaluated", "proved")),
+        Unused("product_key", "method", ("operator",)),
         Unused("account password pages peers proof", "state", ("evaluated",)),
         Unused(
             "account password pages peers proof timeout database_timeout", "state", ("cleared", "observed", "proved")

@@ -70,7 +70,9 @@ class CatalogueFile:
     def wrong_value(self, key_path: str, expected: str) -> CatalogueError:
         """Return the error for a value that is not as expected, with the text that is there instead."""
         text = self.content.texts.get(plain_name(key_path))
-        return self.mistake(key_path, f"{expected}, not '{text}'" if text else expected)
+        # Somebody may write the key itself in place of the answer.
+        is_shown = text and not key_path.endswith(".product_key")
+        return self.mistake(key_path, f"{expected}, not '{text}'" if is_shown else expected)
 
     def mistake(self, key_path: str, expected: str) -> CatalogueError:
         """Return the error for a key, with the line that it is on."""

@@ -313,7 +313,7 @@ def _check_cumulative(key: str, update: dict[str, Any]) -> None:
     choices = update["choices"]
     for name, chosen in choices.items() if isinstance(choices, dict) else [("", None)]:
         if name not in CHOICES or not is_cumulative:
-            raise Mistake(f"{key}.choices", f"{' and '.join(CHOICES)} are expected (cumulative updates only)")
+            raise Mistake(f"{key}.choices", f"{join_with('and', list(CHOICES))} are expected (cumulative updates only)")
         if chosen is not None and not _is_valid_choice(name, chosen):
             raise Mistake(f"{key}.choices.{name}", f"{_one_of(CHOICES[name])} is expected")
 
@@ -351,7 +351,7 @@ def _check_cumulative(key: str, update: dict[str, Any]) -> None:
 
 def _is_valid_choice(name: str, chosen: Any) -> bool:
     """Return whether a choice allows a value. 1 and 0 do not count as true and false, although Python equates them."""
-    return any(chosen is option or (chosen == option == "except_ews") for option in CHOICES[name])
+    return any(chosen is option or (isinstance(option, str) and chosen == option) for option in CHOICES[name])
 
 
 def _one_of(words: tuple[Any, ...]) -> str:

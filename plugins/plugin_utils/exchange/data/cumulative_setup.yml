@@ -35,7 +35,8 @@ choices:
 # By the third part of the build, as in cumulative_updates.yml.
 #   upgrades  product -> the lowest build that its setup upgrades in place (V: Microsoft's posts on upgrading; that any
 #             cumulative update of 2013 is upgraded: R)
-#   asks      what the operator has to decide
+#   asks      what the operator has to decide. product_key is asked only for some servers, and its secret is no part of
+#             the command line here (updates/product_key.py)
 updates:
   1497: {title: Exchange 2013 CU23, upgrades: {"2013": 15.0.0.0}, asks: []}
   2507: {title: Exchange 2016 CU23, upgrades: {"2016": 15.1.0.0}, asks: [diagnostic_data]}
@@ -49,10 +50,13 @@ updates:
   2956:
     title: Exchange Subscription Edition CU1
     upgrades: {"2019": 15.2.1544.0, se: 15.2.2562.0}
-    asks: [diagnostic_data, extended_protection]
+    asks: [diagnostic_data, extended_protection, product_key]
 
 # Assumptions about the setup of an update that is newer than the table, by product. Other products get none any more. It
 # upgrades every earlier one of its own product: V, as all did. From CU2 on it refuses to run next to Exchange 2019, and so to
 # upgrade it [V, Microsoft's announcement].
 new:
-  se: {title: Exchange Subscription Edition, upgrades: {se: 15.2.2562.0}, asks: [diagnostic_data, extended_protection]}
+  se:
+    title: Exchange Subscription Edition
+    upgrades: {se: 15.2.2562.0}
+    asks: [diagnostic_data, extended_protection, product_key]

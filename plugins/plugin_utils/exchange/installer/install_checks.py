@@ -39,7 +39,7 @@ def check_applies(session: Session, installer: Installer, exchange: Exchange) ->
         reason, remedy = not_applicable
         earlier = expected_earlier_update(session, update, str(exchange["product"]), exchange["build"])
         session.caller.refuse(Refused(reason, remedy=remedy), earlier)
-        if missing_choices := cumulative.missing_choices(update):
+        if missing_choices := cumulative.missing_choices(update, exchange):
             reason, remedy = missing_choices
             raise Refused(reason, remedy=remedy)
     if session.caller.may_assume and installer.kind.is_cumulative_update:

@@ -4,7 +4,7 @@
 """What the parts of one installation share, whoever runs its Setup."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Protocol
 
 from ...formats.cluster_node import NodeReport
@@ -41,6 +41,7 @@ class InstallTask:
     prove: Callable[[str], None] | None = None
     watch: OutageWatch | None = None
     peers: Sequence[NodeReport] = ()
+    product_key: str | None = field(default=None, repr=False)
 
     def prove_package(self) -> str | None:
         """Return the path from which the package may run. Raises an error if the file has been replaced."""

@@ -12,10 +12,11 @@ from ...formats.host import Exchange
 from ...hosts.console.files import read_line
 from ...hosts.deadline import Deadline
 from ...hosts.errors import HostError, WaitTimeout
-from ...hosts.jobs import LOG_FILES, JobState
+from ...hosts.jobs import LOG_FILES, SECRET, JobState
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.restart import RESTART_SECONDS
 from ...hosts.session import Session
+from ...updates import product_key
 from ..catalogue.load import is_msu
 from ..servers.service_startup import read_after_startup
 from ..state_files import attempts, superseded
@@ -80,7 +81,11 @@ class JobInstall:
         self._began_at = session.clock.now()
         installer_backup.save_services(session, installer)
         unattended_setup.check(installer, task.package, clustered=task.before["clustered"])
+        unattended_setup.check_product_key(task)
         lines = unattended_setup.job_lines(session, installer, task.prove_package())
+        if task.product_key and product_key.is_taken(installer.update, task.before):
+            task.setup.job.secret = task.product_key.strip()
+            lines[-1] += f" {product_key.SWITCH}{SECRET}"
 
         if session.is_legacy:
             MailScanners(session, installer).stop()
@@ -201,6 +206,9 @@ class JobInstall:
             log = installer.log_to_read
             causes = windows_installer.add_installer_cause(session, outcome.problems, log, self._began_at)
             outcome = replace(outcome, problems=causes)
+        lacks_key = product_key.is_asked(installer.update, self._task.before) and not self._task.product_key
+        if lacks_key and can_run_old_version(installer, state, lines):
+            outcome = replace(outcome, problems=[*outcome.problems, product_key.MAY_BE_REQUIRED])
         half_installed = (
             installer.kind.is_security_update
             and broken_jobs.has_failed(state)

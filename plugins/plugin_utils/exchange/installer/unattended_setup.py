@@ -5,9 +5,11 @@
 
 from ...hosts.errors import Refused
 from ...hosts.session import Session
+from ...updates import product_key
 from ...updates.unattended import command_problem, has_command
 from ..catalogue.load import fill_command_line
 from . import answer_file, stray_files, unpacking
+from .install_task import InstallTask
 from .installer import Installer
 from .package import prove_again
 
@@ -18,6 +20,13 @@ def check(installer: Installer, package: str | None, *, clustered: bool) -> None
         what, remedy = problem
         raise Refused(what, remedy=remedy)
     check_presence(installer, package, clustered=clustered)
+
+
+def check_product_key(task: InstallTask) -> None:
+    """Raise Refused if the product key is missing although the site has promised it, or is no key."""
+    if problem := product_key.find_problem(task.installer.update, task.before, task.product_key):
+        what, remedy = problem
+        raise Refused(what, remedy=remedy)
 
 
 def check_presence(installer: Installer, package: str | None, *, clustered: bool) -> None:

@@ -37,6 +37,8 @@ _COMPONENT_KEYS = {
 """Keys that prove that a component is installed [V, michelderooij/Install-Exchange15]."""
 _COMPONENT_FILES = {"vc2012": "msvcr110.dll", "vc2013": "msvcr120.dll", "cluster_tool": "cluster.exe"}
 """Files in System32 that prove the same. Setup itself checks msvcr120.dll [V, published setup logs]."""
+_VERSIONED_FILES = {"vc14": "vcruntime140.dll"}
+"""Files in System32 that have the version of their component. Many programs bring an older Visual C++ v14."""
 POLICY_KEY = r"HKLM\SOFTWARE\Policies\Microsoft\Windows\PowerShell"
 """Group Policy on which scripts may run. Setup stops WMI, and without it no script runs to which a policy applies [V,
 Microsoft's page on the rule PowerShellExecutionPolicyCheckSet; the key: V, public scripts that prepare a setup]."""
@@ -112,6 +114,7 @@ def read(session: Session, exchange: Exchange, updates: Sequence[Update]) -> Set
             *(component for component, name in _COMPONENT_FILES.items() if name in system_files),
             *(component for component, key in _COMPONENT_KEYS.items() if registry.key(key).exists),
         ],
+        "versions": _read_versions(session) if gets_cumulative_update else {},
         "lost_packages": _missing_packages(
             titles, _values_by_code(session.host, packages, "LocalPackage"), installer_folder
         ),
@@ -125,6 +128,13 @@ def read(session: Session, exchange: Exchange, updates: Sequence[Update]) -> Set
             match[1] for key in registry_sections(deleted.stdout) if (match := _EXCHANGE_SERVICE_KEY.search(key))
         ),
         "foreign_agents": _foreign_agents(session, root) if root else [],
+    }
+
+
+def _read_versions(session: Session) -> dict[str, str]:
+    return {
+        component: session.file_version(rf"{session.system_root}\System32\{name}") or ""
+        for component, name in _VERSIONED_FILES.items()
     }
 
 

@@ -59,18 +59,28 @@ releases: {4.6.2: 394802, "4.7": 460798, 4.7.1: 461308, 4.7.2: 461808, "4.8": 52
 
 # Programs and features of Windows. from: product -> the first cumulative update that requires it. until: the first one that
 # no longer does. edge: also required on Edge Transport servers and for the management tools alone. get: its source.
-# V: Microsoft's document on prerequisites, michelderooij/Install-Exchange15. R: SE CU1 does not need UCMA (announced).
+# least: the lowest version, if one is read.
+# V: Microsoft's document on prerequisites, michelderooij/Install-Exchange15; for SE CU1 Microsoft's post on its release, and
+# CSS-Exchange (VisualCRedistributableVersionCheck.md).
 programs:
   vc2012:
     title: Visual C++ 2012 runtime (x64)
     get: &download Microsoft's download pages have it (vcredist_x64.exe of that year)
     from: {"2013": 0, "2016": 0, "2019": 0, se: 0}
+    until: {se: 2956}
     edge: true
   vc2013:
     title: Visual C++ 2013 runtime (x64)
     get: *download
     from: {"2013": 0, "2016": 0, "2019": 0, se: 0}
+    until: {se: 2956}
     edge: false
+  vc14:
+    title: Visual C++ v14 runtime (x64)
+    get: https://aka.ms/vc14/vc_redist.x64.exe is the current one
+    from: {se: 2956}
+    least: 14.52.37025
+    edge: true
   ucma:
     title: Unified Communications Managed API 4.0
     get: it is in the folder UCMARedist of the Exchange installation media
