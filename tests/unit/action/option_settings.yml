@@ -63,6 +63,8 @@ database_info:
   - cmdlets <- cmdlets
 database_move:
   - cmdlets <- cmdlets
+delivery_block:
+  - cmdlets <- cmdlets
 directory_info:
   - account <- setup_user
   - account_password <- setup_password
@@ -148,6 +150,8 @@ interfering_services:
   - extra <- interfering_services
   - keep <- keep_services
   - timeout <- service_timeout
+later_check:
+  - cmdlets <- cmdlets
 layout_info:
   - cmdlets <- cmdlets
   - dead_members <- dead_members
