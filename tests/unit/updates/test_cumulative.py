@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates i
 
 KNOWN = load()
 OCTOBER = [key for key, entry in KNOWN.items() if entry["release"] == "exchange-2026-10-su"]
-CHOSEN = {"diagnostic_data": False, "extended_protection": True}
+CHOSEN = {"diagnostic_data": False, "extended_protection": True, "product_key": "setting"}
 
 
 def needs(product: str, build: str, *keys: str, chosen: bool = True, **more: Any) -> tuple[tuple[str, ...], list[str]]:
