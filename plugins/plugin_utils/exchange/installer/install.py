@@ -245,6 +245,7 @@ def install(
     watch: OutageWatch | None = None,
     check_outage: Callable[[Exchange], None] | None = None,
     again: bool = False,
+    product_key: str | None = None,
     lacking_since: str | None = None,
     is_by_custom_tasks: bool = False,
 ) -> InstallOutcome:
@@ -264,6 +265,7 @@ def install(
     * ``check_outage``: called before an installer stops Exchange's services; raises an error if others cannot do
       without the server
     * ``again``: start the installer of a security update although the host has it
+    * ``product_key``: for the Setup of a cumulative update that needs a new one
     * ``lacking_since``: the boot stamp of a plan that has found the update missing, with no Setup under way
     * ``is_by_custom_tasks``: the site's tasks have installed the update for this run, and their success is its proof
 
@@ -277,7 +279,7 @@ def install(
         raise Refused(f"{method} is not an installation method", remedy="Use command or operator.")
 
     task = _begin_task(session, update, timeout, database_timeout)
-    task = replace(task, package=package, prove=prove, watch=watch, peers=peers)
+    task = replace(task, package=package, prove=prove, watch=watch, peers=peers, product_key=product_key)
     installer = task.installer
     options = operator_options or OperatorOptions()
     credentials = _job_account(task, (account, password), connection_account)
@@ -452,6 +454,7 @@ def _check_and_prepare(
     if job_account is not None:
         # This refuses a missing command line or package before anything is changed.
         unattended_setup.check(installer, task.package, clustered=task.before["clustered"])
+        unattended_setup.check_product_key(task)
         check_account(*job_account, "to run the installer", installer.kind.rights)
     if check_outage and installer.kind.stops_services:
         check_outage(task.before)
