@@ -454,7 +454,7 @@ def arrived(
 
 @pytest.mark.parametrize("texts", [("0612345", "1_000", "No"), ("null", "2026-11-22", "Zirkel {{ 7 }}")])
 def test_credential_input_reaches_the_job_unchanged(tmp_path: Path, texts: tuple[str, str, str]) -> None:
-    accounts, directory, _record = of_the_role()["awx_setup_credential_types"]
+    accounts, _product_key, directory, _record = of_the_role()["awx_setup_credential_types"]
     got = arrived(
         tmp_path,
         [

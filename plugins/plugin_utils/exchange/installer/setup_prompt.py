@@ -10,6 +10,7 @@ from ...formats.host import Exchange
 from ...hosts.caller import Caller
 from ...hosts.errors import CommandFailed
 from ...hosts.session import Session
+from ...updates import product_key
 from .installer import Installer
 from .outcome import missing_key_advice
 from .prompt_text import Call
@@ -91,6 +92,8 @@ def describe_call(
         steps += [_STOP_SCANNER_STEP, *(f'net stop "{name}" /yes' for name in scanners)]
     if installer.kind.needs_elevated_prompt:
         steps.append(_ELEVATION_STEP)
+    if product_key.is_taken(installer.update, before):
+        steps.append("Have the server's new product key ready for Setup, unless it is only for hybrid management.")
     answer_no = f"Answer No if it asks for a restart. {_who_restarts(installer, session.caller)}"
     steps += [run_setup, answer_no]
     routine += [*unpacking, run_setup, answer_no]

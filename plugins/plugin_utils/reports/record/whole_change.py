@@ -244,7 +244,7 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
     for run in runs[:-1]:
         tasks = _without_outdated_advice(tasks, run)
         tasks += describe_restarts(run["restarts"])
-        tasks += [task for task in run["follow_ups"] if task.get("topic") == "backup"]
+        tasks += [task for task in run["follow_ups"] if task.get("topic") in ("backup", "mitigations")]
         if run["observed"]:
             tasks += run["observed"]["lasting_tasks"]
         if run["digest"] and (run["outcome"] == "done" or run["lacking"]):
