@@ -627,7 +627,7 @@ class HostAction(ControlAction):
         with session:
             times = Times(session.clock)
             if options.get("step"):
-                self._announce(read_step(options["step"], "step"), session.clock)
+                self._announce_when_due(read_step(options["step"], "step"), session)
             self._repetition = self._prepare_repetition(session, options)
             self._repetition.limit_waits()
             try:
@@ -684,7 +684,16 @@ class HostAction(ControlAction):
                 raise Refused(f"{host} would get another kind of logon than {self._host_name}")
             yield connection.open_session(read_only=True)
 
-    def _remember_change(self, session: Session) -> None:
+    def _announce_when_due(self, step: Step, session: Session) -> None:
+        """Announce a step now. One that may have nothing to do is announced with its first change."""
+        if step.get("unpredictable"):
+            session.before_change = partial(self._remember_change, session, step)
+        else:
+            self._announce(step, session.clock)
+
+    def _remember_change(self, session: Session, unannounced: Step | None = None) -> None:
+        if unannounced:
+            self._announce(unannounced, session.clock)
         remember_change(self._address)
         Absence(session).remember_change()
 
