@@ -116,7 +116,7 @@ def check_after_update(
     other_services = _other_stopped_services(checkup, baseline)
     saved = _save_comparison(checkup, health, difference, other_services, options) if options["remember"] else {}
     for line in describe_known_problems(difference.already):
-        session.progress(f"not caused by the update, and already there before it: {line}")
+        session.progress(f"already present before the update: {line}")
     for aspect, why in checkup.unknown.items():
         session.progress(f"unknown: {TITLES[aspect]} ({why})")
 
