@@ -265,7 +265,7 @@ def _why_no_failback(
 ) -> str:
     """Return why the failback is postponed, or an empty text if it is not."""
     if not_done:
-        return f"The failback is postponed until these servers are updated: {', '.join(not_done)}."
+        return f"The failback is postponed until these servers are updated and healthy: {', '.join(not_done)}."
     if window_has_ended:
         return f"The failback is postponed: {why_nothing_begins(hosts.run.stop_after, hosts.run.declined)}."
     for unit, failback in hosts.plan["finish"].items():

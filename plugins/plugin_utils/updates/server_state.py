@@ -35,7 +35,7 @@ class ServerState(StrEnum):
     NOT_RECOVERED = "not_recovered"
     """It has left maintenance mode, but services or databases that mail needs have not come back."""
     ACTIVATION_BLOCKED = "activation_blocked"
-    """A run has ended during its switchovers. It serves clients, but no database can fail over to it."""
+    """A run has ended during its switchovers, or it cannot deliver mail. No database can fail over to it."""
     HELD = "held"
     """It is in maintenance mode for other work than an update, as after ``maintenance=entered``."""
     MANUAL_MAINTENANCE = "manual_maintenance"

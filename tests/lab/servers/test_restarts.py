@@ -215,7 +215,7 @@ def test_a_service_that_stops_during_the_update_of_the_next_server_is_reported_a
         assert run.outcome == "done", run.record["problems"]
         assert installed_on(run) == ["ex1", "ex2"]
         assert not first.service_running("MSExchangeFastSearch")
-        assert "have stopped since: MSExchangeFastSearch" in str(run.record["due"])
+        assert "the service MSExchangeFastSearch is not running" in str(run.record["due"])
 
         # No state file is needed for a service that every server needs.
         first.services["MSExchangeRPC"].state = "stopped"

@@ -173,7 +173,7 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         ),
         "custom tasks replace another step": ({"name": "ex2", "steps": ["install_update"]}, ""),
         "all members are updated": ({}, ""),
-        "a member has failed": ({"ex2": FAILED, **CLOSED}, Containing("are updated: ex2.")),
+        "a member has failed": ({"ex2": FAILED, **CLOSED}, Containing("and healthy: ex2.")),
         "the window has ended": (CLOSED, Containing("window ended at 04:00")),
     },
     "incomplete": {
