@@ -20,12 +20,13 @@ _WORD = rf"(?:[\w./-]|{_RANGE.pattern})++"
 _FIRST_WORD = re.compile(rf"""(?:^|[{{,])[ \t\["']*+({_WORD})""", re.MULTILINE)
 _PROSE = re.compile(r"(?:^|\s)(?:[#;]|name:).*")
 """A comment, or the title of a play or a task."""
+_PLAY = re.compile(r"^- (?:name|hosts|[\w.]*import_playbook):", re.MULTILINE)
 _WORDS_OF_ANSIBLE = {"vars", "hosts", "children"}
 _MAX_RANGES = 3
 
 
 class Stray(Enum):
-    """A file in group_vars or host_vars for a name that the inventory lacks."""
+    """A file in group_vars or host_vars for a name that the inventory lacks. The most suspect kind comes first."""
 
     MISNAMED = auto()
     """It is meant for a host or group of the inventory."""
@@ -84,10 +85,11 @@ class Neighbours:
         anywhere: set[str] = set()
         for text in texts:
             without_prose = _PROSE.sub("", text)
-            first.update(word[1] for word in _FIRST_WORD.finditer(without_prose))
+            if not _PLAY.search(text):
+                first.update(word[1] for word in _FIRST_WORD.finditer(without_prose))
             anywhere.update(word[0] for word in re.finditer(_WORD, without_prose))
         self.listed = Words(first)
-        """Those that begin a line, a section or a key."""
+        """Those that begin a line, a section or a key. A playbook has none."""
         self.mentioned = Words(anywhere)
 
 

@@ -68,9 +68,8 @@ class SiteFiles:
                     skipped.update(file for kind in _VARIABLE_FOLDERS for file in self.files_of(folder / kind, name))
 
         for folder, kind in product(self.inventory_folders, _VARIABLE_FOLDERS):
-            names = OwnNames(
-                [name for its_kind, name in own if its_kind == kind], addresses if kind == "host_vars" else ()
-            )
+            of_kind = [name for its_kind, name in own if its_kind == kind]
+            names = OwnNames(of_kind, addresses if kind == "host_vars" else ())
             with suppress(OSError):
                 self._classify_strays(folder / kind, own_names, names)
         skipped.update(file for file, stray in self.strays.items() if stray is Stray.LISTED)
@@ -123,18 +122,18 @@ class SiteFiles:
         neighbours = Neighbours(self._texts(file for shared in _sharing_folders(folder) for file in shared.iterdir()))
 
         # Links give a file several names. One of this inventory counts most, and then the one that explains it best.
-        seen: set[str] = set()
-        for entry in set(entries).difference(strays):
-            seen.update(islice(self._files_below(entry, seen), _MAX_FILES))
+        of_inventory = set(entries).difference(strays)
+        seen = {file for entry in of_inventory for file in islice(self._files_below(entry, set()), _MAX_FILES)}
         verdicts = {entry: names_of_kind.classify(name_of_owner(entry.name), neighbours) for entry in strays}
         for entry in sorted(strays, key=lambda entry: -verdicts[entry].value):
             self.strays |= dict.fromkeys(islice(self._files_below(entry, seen), _MAX_FILES), verdicts[entry])
 
     def _texts(self, files: Iterable[Path]) -> Iterator[str]:
-        """Yield those of the files that can be read, and are no part of this run's inventory."""
+        """Yield those of the files that can be read, and may be about the hosts of another inventory."""
         for file in islice(files, _MAX_FILES):
+            is_ours = file.name == "ansible.cfg" or self._is_inventory(Path(os.path.realpath(file)))
             with suppress(OSError):
-                if not _SWITCHED_OFF.search(file.name) and not self._is_inventory(Path(os.path.realpath(file))):
+                if not is_ours and not _SWITCHED_OFF.search(file.name):
                     yield decode(limits.read(file))
 
     def _nearby_folders(self) -> Iterator[Path]:
@@ -178,8 +177,6 @@ def _is_switched_off(path: Path) -> bool:
 def _sharing_folders(variables: Path) -> set[Path]:
     """Return the folder of group_vars or host_vars, and the nearby ones that have the same by a link."""
     folder = variables.parent
-    nearby = [*folder.parent.glob("*/"), *folder.glob("*/"), variables.resolve().parent]
-    return {
-        folder,
-        *(other for other in nearby if os.path.realpath(other / variables.name) == str(variables.resolve())),
-    }
+    target = variables.resolve()
+    nearby = [*folder.parent.glob("*/"), *folder.glob("*/"), target.parent]
+    return {folder, *(other for other in nearby if (other / variables.name).resolve() == target)}
