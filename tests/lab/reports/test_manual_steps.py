@@ -69,7 +69,23 @@ def test_a_serial_play_announces_each_server_and_tells_a_paged_operator_to_stay(
         shown = capsys.readouterr().out
         backups = [task.partition(":")[0] for task in lab.run("verify").record["due"] if "backup" in task]
 
-    assert re.findall(r"\)  Wave \d of 2: (.*)\.", shown) == ["mbx1", "n2", "n1"]
+    assert re.findall(r"\)  Wave \d of \d: (.*)\.", shown) == ["mbx1", "n2", "n1"]
     prompts = shown.split("An operator is needed at ")[1:]
     assert [prompt.partition(" for ")[0] for prompt in prompts if "Stay:" in prompt] == ["N2: run Setup"]
     assert sorted(backups) == ["mbx1", "n1, n2"]
+
+
+def test_a_step_that_may_have_nothing_to_do_is_announced_only_if_it_has(tmp_path: Path, capsys) -> None:
+    node = OF_2003 | {"cluster": "mail"}
+    estate = {
+        "update": ["exchange2003-sp2", "exchange2003-kb931832"],
+        "speed": 0,
+        "hosts": {"n1": node, "n2": node | {"setup": {"exit_code": 3010}}},
+        "clusters": {"mail": {"virtual_servers": {"EVS1": {"owner": "n1"}}}},
+    }
+    with bench(complete(estate), tmp_path, imitated=True) as lab:
+        run = lab.run()
+    shown = "\n".join([*run.said, capsys.readouterr().out])
+
+    assert run.outcome == "done"
+    assert set(re.findall(r"\d+/\d+ (.*), if needed", shown)) == {"Restart n2", "Stop the Cluster service on N2"}
