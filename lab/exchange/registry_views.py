@@ -297,7 +297,7 @@ def cluster(host: Host) -> Tree:
 VIEWS: list[tuple[str, Callable[[Host], Tree]]] = [
     (SOFTWARE, exchange_setup),
     (SOFTWARE, today_view),
-    (SOFTWARE, prerequisites.registry_view),
+    (r"HKLM\SOFTWARE", prerequisites.registry_view),
     (prerequisites.POLICY, prerequisites.policy_view),
     (f"{SOFTWARE}\\Updates", updates),
     (f"{SOFTWARE}\\SmallBusinessServer", suite_view),
