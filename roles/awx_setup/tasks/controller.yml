@@ -159,7 +159,7 @@
       {{ query('awx.awx.controller_api',
                awx_setup_api_path ~ 'workflow_job_templates',
                query_params=awx_setup_filter | combine({'name': awx_setup_workflow_name})) }}
-    # The description from the heading of the teams onward. Without the heading, ansible-core 2.18 would parse the JSON.
+    # The description from the heading of the teams onward.
     awx_setup_teams_text: >-
       {{ (awx_setup_found_workflows | map(attribute='description') | join).partition(awx_setup_teams_heading)[1:]
          | join }}

@@ -45,7 +45,7 @@ awx_setup_objects:
 # Credentials
 
 # Their values reach a job as extra variables. AWX fills in the braces, so Ansible must not. The environment has the
-# typed text as well: ansible-core 2.19 and later turn such variables into numbers or booleans, and inventory sources
+# typed text as well: Ansible turns such variables into numbers or booleans, and inventory sources
 # get no variables at all.
 # Blank fields arrive as empty strings. plugin_utils/actions/awx.py removes them, so that the inventory applies.
 # AWX freezes the inputs of a type that is in use, so a new field needs a new type.
