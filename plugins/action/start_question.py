@@ -6,6 +6,7 @@
 import fcntl
 import os
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from ansible import context
@@ -27,11 +28,14 @@ from ..plugin_utils.hosts.errors import sentence
 from ..plugin_utils.readiness import stored_confirmations
 from ..plugin_utils.readiness.answer import stops_update
 from ..plugin_utils.reports.data_format import Schedule
+from ..plugin_utils.reports.next_step import step_to_confirm
+from ..plugin_utils.reports.next_step_text import describe
 from ..plugin_utils.rolling.data_format import Plan, read_plan
 from ..plugin_utils.run import start_question
 from ..plugin_utils.run.progress import RUN
 from ..plugin_utils.run.run_state import RunState
 from ..plugin_utils.run.start_question import Question
+from ..plugin_utils.settings.statement_text import EXPIRING_CHECKS
 from ..plugin_utils.timer import run_folder
 from ..plugin_utils.wording.lists import summarise_names
 from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
@@ -75,7 +79,7 @@ class ActionModule(ControlAction):
         outlook = options["outlook"]
         planned = options["planned"]
         if planned and planned["plan"]["changes"]:
-            question = start_question.about_plan(*_read_planned(planned), start)
+            question = start_question.about_plan(*_read_planned(planned), hosts, start)
         else:
             question = start_question.without_plan(outlook["title"], list(hosts), start, options["refusal"])
 
@@ -83,6 +87,8 @@ class ActionModule(ControlAction):
         failing = list(filter(stops_update, read_as(list[CheckResult], outlook["gates"], "gates")))
         verdict = start_question.before_wait(question, failing, objection if options["approved_digest"] else None)
         if will_ask(self._task_variables) and foreground_terminal():
+            if backups := dict.fromkeys(row["id"] for row in failing if row["id"] in EXPIRING_CHECKS):
+                verdict = replace(verdict, details=[*verdict.details, describe(step_to_confirm(list(backups), []))])
             return self._ask_first(verdict, hosts, options)
         self._show(wrap_text(verdict.summary, self._page_width(DEFAULT_WIDTH)))
         return {"msg": "The run waits for its maintenance window."}
@@ -101,7 +107,7 @@ class ActionModule(ControlAction):
             return {"awaiting_yes": remaining, "msg": "The interrupted update is finished first."}
         if not plan["changes"] or (options["returned"] and not plan["waves"]):
             return {"msg": "No server has to be taken out of service."}
-        return self._ask_first(start_question.about_plan(plan, schedule), hosts, options)
+        return self._ask_first(start_question.about_plan(plan, schedule, hosts), hosts, options)
 
     def _ask_first(self, question: Question, hosts: Mapping[str, HostFacts], options: dict[str, Any]) -> dict[str, Any]:
         """Ask before the run has locked anything. After yes, store the confirmations that the person has given."""

@@ -75,18 +75,27 @@ def title_with_articles(title: str, articles: Iterable[str | None]) -> str:
     return f"{title} ({', '.join(lacking)})" if lacking else title
 
 
-def about_plan(plan: Plan, schedule: Schedule, start: str = "now") -> Question:
+def about_plan(plan: Plan, schedule: Schedule, hosts: Mapping[str, HostFacts], start: str = "now") -> Question:
     """Return the question for a plan that changes something."""
     servers = [host for wave in plan["waves"] for host in wave] or sorted({step["host"] for step in plan["steps"]})
     impact = user_impact_lines(plan, schedule) or ["User impact: none expected"]
     installed = planned_hosts_by_update(plan)
     title = title_with_articles(plan["title"], [entry["kb"] for entry in plan["entries"] if entry["id"] in installed])
-    return Question(title, servers, f"{start}, for about {format_estimate(schedule['seconds'])}", impact)
+    details = [*impact, *_describe_failed_installers(plan, hosts)]
+    return Question(title, servers, f"{start}, for about {format_estimate(schedule['seconds'])}", details)
+
+
+def _describe_failed_installers(plan: Plan, hosts: Mapping[str, HostFacts]) -> Iterator[str]:
+    """Yield the installations that the plan repeats, although no run has reported how their last attempt has ended."""
+    for step in plan["steps"]:
+        leftovers = hosts[step["host"]]["leftovers"] if step["host"] in hosts else None
+        if step["step"] == "install_update" and leftovers and step["object"] in leftovers["jobs"]:
+            yield f"WARNING: An interrupted run has failed to install this on {step['host']}. Read its installer log."
 
 
 def about_remaining(plan: Plan, schedule: Schedule, servers: Sequence[str]) -> Question:
     """Return the question for the servers that follow those which had to return to service."""
-    question = about_plan(plan, schedule)
+    question = about_plan(plan, schedule, hosts={})
     note = "The plan for the whole run, including what is done already:"
     return Question(question.title, servers, "now", [note, *question.details])
 

@@ -82,6 +82,7 @@ def test_a_run_that_waits_asks_for_a_backup_only_if_that_lasts_until_the_window(
         assert lab.run(extra=window_in(hours), between=partial(cancel_the_wait, lab)).killed
     assert set(json.loads((tmp_path / FILE).read_text())) == lists
     assert ("Preflight checks: passed" in operator.questions[0]) is ("backups" in lists)
+    assert ("confirm -e backup=system_state" in " ".join(operator.questions[0].split())) is ("backups" not in lists)
 
 
 @pytest.mark.parametrize("is_administrator", [True, False])

@@ -15,6 +15,7 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.bench import b
 from ansible_collections.mailops.exchange.tests.support.playbooks.person import person_at_terminal
 
 ASK = {"mailops_exchange_ask": "always"}
+INSTALLER_FAILS = {"host": "ex2", "on": "install", "do": "exit", "code": 1603}
 OLD = {"hotfixes": ["KB831464"]}
 FRONT_END = {**OLD, "role": "front_end", "load_balanced": "web"}
 POOL_AND_BACK_ENDS = {"hosts": {"fe1": FRONT_END, "fe2": FRONT_END, "mbx1": OLD, "mbx2": OLD}}
@@ -26,7 +27,8 @@ CLUSTER_AND_SERVER = {
 
 
 @pytest.fixture
-def operator():
+def operator(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
     with person_at_terminal() as person:
         yield person
 
@@ -46,7 +48,7 @@ def assert_nothing_is_left(lab):
 
 @pytest.mark.ci
 def test_after_a_failure_that_has_left_all_in_service_no_changes_nothing(tmp_path, operator):
-    with site(tmp_path, PAIR, {"host": "ex2", "on": "install", "do": "exit", "code": 1603}) as lab:
+    with site(tmp_path, PAIR, INSTALLER_FAILS) as lab:
         assert lab.run().outcome == "stopped"
         rerun = lab.run(extra=ASK)
     assert len(operator.questions) == 1
@@ -77,13 +79,15 @@ def test_a_dag_member_returns_before_the_question_and_no_ends_the_run_in_order(t
     assert len(operator.questions) == 2
 
 
-def test_yes_after_the_return_of_a_dag_member_finishes_the_dag(tmp_path, operator):
+@pytest.mark.parametrize("faults", [[], [INSTALLER_FAILS]], ids=["installed", "failed_unseen"])
+def test_yes_after_the_return_of_a_dag_member_finishes_the_dag(tmp_path, operator, faults):
     operator.answer = "yes\n"
-    with site(tmp_path, PAIR) as lab:
+    with site(tmp_path, PAIR, *faults) as lab:
         interrupt(lab)
         assert lab.run(extra=ASK).outcome == "done"
         assert_nothing_is_left(lab)
-    assert len(operator.questions) == 1
+    (question,) = operator.questions
+    assert ("has failed to install this on ex2" in question) is bool(faults)
 
 
 @pytest.mark.parametrize(("answer", "updated", "outcome"), [("no", [], "stopped"), ("yes", ["mbx1", "mbx2"], "done")])
@@ -111,6 +115,17 @@ def test_a_cluster_is_finished_in_waves_of_its_own_with_its_failback(tmp_path, o
     assert rerun.plan["waves"] == [["a2"], ["a1"], ["mbx1"]]
     assert "Servers: mbx1" in operator.questions[0]
     assert "mbx1" not in hosts_with("install_update", rerun)
+
+
+def test_a_returned_server_that_is_unhealthy_keeps_the_next_one_from_its_update(tmp_path, operator):
+    operator.answer = "yes\n"
+    fault = {"host": "ex2", "on": "start MSExchangeMailboxReplication", "do": "fail", "times": 100}
+    with site(tmp_path, PAIR, fault) as lab:
+        interrupt(lab)
+        rerun = lab.run(extra=ASK)
+    assert rerun.status
+    assert "MSExchangeMailboxReplication" in report(rerun)
+    assert "ex1" not in hosts_with("begin_maintenance", rerun)
 
 
 def test_a_cluster_that_is_in_service_gets_no_failover_without_yes(tmp_path, operator):
