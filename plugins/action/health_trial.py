@@ -8,7 +8,8 @@ from typing import Any
 from ..plugin_utils.actions.base.action import Session
 from ..plugin_utils.actions.base.health_action import HealthAction
 from ..plugin_utils.actions.base.update_action import UpdateAction
-from ..plugin_utils.exchange.servers.server_health import ASPECTS, SERVICES
+from ..plugin_utils.exchange.servers.server_health import ASPECTS
+from ..plugin_utils.exchange.servers.service_health import SERVICES
 from ..plugin_utils.formats.host import read_host_facts
 from ..plugin_utils.formats.results import Result
 from ..plugin_utils.gates.model import View

@@ -5,6 +5,7 @@
 
 from collections.abc import Iterator
 
+from ..formats.states import CheckVerdict
 from ..updates.broken_updates import half_installed_updates
 from ..updates.service_table import WEB_SERVICE
 from ..wording.names import ByName
@@ -22,7 +23,7 @@ def health_readable(view: View) -> Iterator[Finding]:
         unreadable = {check: why for check, why in tried.items() if why}
         if tried and not unreadable:
             yield Finding(host, PASSED, "its health checks can be read")
-        result = WARNING if _needs_repair(view, host) else FAILED
+        result: CheckVerdict = WARNING if _needs_repair(view, host) else FAILED
         for check, why in unreadable.items():
             subject = "its health checks" if check == _ALL else f"its health check {check}"
             yield Finding(host, result, f"{subject} cannot be read: {why}", _remedy(check))

@@ -224,8 +224,8 @@ def describe_differences(approved: Plan, current: Plan) -> list[str]:
 
 
 def _compared_values(plan: Plan) -> dict[str, object]:
-    options = {f"option {name}": value for name, value in (plan.get("options") or {}).items()}
-    return {"updates": plan.get("updates"), **options, "waves": plan.get("waves")}
+    options = {f"option {name}": value for name, value in plan["options"].items()}
+    return {"updates": plan["updates"], **options, "waves": plan["waves"]}
 
 
 def _step_texts(plan: Plan) -> dict[str, str]:

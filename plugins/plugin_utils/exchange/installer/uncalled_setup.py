@@ -69,7 +69,7 @@ def _lacks_proof(task: InstallTask, since: str, after: Exchange) -> bool:
     if not (task.session.is_legacy or task.installer.kind.is_security_update):
         return False
     planned = parse_stamp(since)
-    attempt = Attempt(since, called_at=int(planned.at) + (planned.uptime or 0))
+    attempt = Attempt(since, called_at=int(planned.at + (planned.uptime or 0)))
     if task.installer.kind.is_security_update and setup_proof.has_later_level(task.installer, attempt, after):
         return False
     return setup_proof.read_success_time(task.session, task.installer, attempt) is None
