@@ -25,11 +25,12 @@ POOL_AND_BACK_END = {
     "operator": None,
     "content_filter": False,
 }
-THREE_MESSAGES_STAY = {"cluster": "mail", "on": "mail EVS1", "do": "stay", "times": 3, "after": "install"}
+THREE_TESTS_FAIL = {"cluster": "mail", "on": "mail EVS1", "do": "stay", "times": 6, "after": "install"}
+"""Each test sends a second message before it fails."""
 CASES = {
     "2003-verify_host": ("exchange2003-unattended", POOL_AND_BACK_END, [], "mbx1"),
     "2003-verify_host-on_node": (CLUSTER_EXAMPLE, CLUSTER, [], "n1"),
-    "2003-mail-on_node": (CLUSTER_EXAMPLE, CLUSTER | {"mail_test": MAILBOX}, [THREE_MESSAGES_STAY], "n1"),
+    "2003-mail-on_node": (CLUSTER_EXAMPLE, CLUSTER | {"mail_test": MAILBOX}, [THREE_TESTS_FAIL], "n1"),
 }
 """Row -> the example, its estate, the lab's faults, and the server that has to wait."""
 

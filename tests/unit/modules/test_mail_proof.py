@@ -145,7 +145,7 @@ def test_only_its_own_delivery_clears_the_failure_of_a_member(lab: Lab, organiza
         by_partner = run(lab, "ex2", before=BEFORE, updates=["su"])
 
     assert by_partner["failed"]
-    assert "Activate one database on ex2" in by_partner["remedy"]
+    assert "Activate or mount one database on ex2" in by_partner["remedy"]
     assert saved_failure(lab, "ex2")["own_delivery"]
     assert not run(lab, "ex2", before=BEFORE, updates=["su"])["failed"]
     assert saved_failure(lab, "ex2") is None
@@ -188,6 +188,12 @@ def test_a_member_without_a_pickup_folder_is_untested_and_told_the_remedy(
     assert not result["failed"]
     assert result["msg"].startswith("ex1: mail flow cannot be tested (its Pickup folder is turned off, and Set-")
     assert "delivered" not in str(result)
+
+
+def test_a_task_with_only_an_address_tests_the_member_itself(lab: Lab) -> None:
+    assert run(lab, "ex1", recipient=RECIPIENT)["mail"][0]["result"] == "delivered"
+    break_mail(lab, "stay", "ex1")
+    assert run(lab, "ex1", recipient=RECIPIENT)["mail"][0]["result"] == "untested"
 
 
 def test_the_port_of_an_untested_member_must_still_work(
