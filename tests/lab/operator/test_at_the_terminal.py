@@ -81,3 +81,17 @@ def test_ctrl_c_names_the_unconfirmed_setup_and_the_rerun_takes_an_answer_on_the
     assert record["overridden_window"]["start"].startswith("2099-01-03")
     assert "not_known" not in record["virtual_servers"]["mail/EVS1"]
     assert list((lab.out / "record").glob("succeeded-*")) == []
+
+
+@pytest.mark.usefixtures("all_forks")
+def test_ctrl_c_before_the_operator_has_come_reports_no_outage(tmp_path: Path) -> None:
+    estate = ESTATE | {"operator": None, "hosts": {"mbx1": {"hotfixes": ["KB831464"]}}, "clusters": {}}
+    with serving(tmp_path, estate) as lab, apply(lab) as terminal:
+        terminal.expect("waiting for an operator to run Setup")
+        terminal.sendintr()
+        last_lines = " ".join(terminal.read().split())
+
+    assert "waited for an operator at MBX1 to run Setup" in last_lines
+    assert "Mail is available" in last_lines
+    assert "NO MAIL" not in last_lines
+    assert "downtime unknown" not in last_lines

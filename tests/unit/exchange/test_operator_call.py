@@ -366,7 +366,8 @@ def test_the_same_prompt_for_another_server_shows_what_differs_and_every_warning
 def test_the_run_knows_which_prompt_is_open(session: LabSession) -> None:
     desk = Desk()
     show_prompt(session, CALL, desk)
-    assert open_prompts(session.run_facts, [session.host, "n1"]) == ["an operator at MBX1 to make the tea"]
+    (prompt,) = open_prompts(session.run_facts, [session.host, "n1"])
+    assert prompt.awaited == "an operator at MBX1 to make the tea"
 
     wait_for_operator(session, CALL, FOLDER, lambda: True, Deadline(session, 3600), OperatorOptions(desk, call=False))
     assert open_prompts(session.run_facts, [session.host]) == []

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.open_prompt import OpenPrompt
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.interruption import interruption_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
@@ -151,7 +152,7 @@ def test_only_a_step_that_may_have_begun_causes_doubt(plan: Any, busy: str) -> N
 def test_an_open_prompt_is_named_beside_another_problem(plan: Any, installation: Any) -> None:
     record = run_until(plan, installation["index"])
     record.task_failed("other", "A hook has failed.")
-    record.cut_off(at(30), in_a_step=[], awaited=["an operator at EX1 to run Setup"])
+    record.cut_off(at(30), in_a_step=[], prompts=[OpenPrompt("ex1", "an operator at EX1 to run Setup", False)])
     assert [problem["what"] for problem in record.to_dict()["problems"]] == [
         "A hook has failed.",
         "The run was interrupted while it waited for an operator at EX1 to run Setup.",

@@ -32,6 +32,7 @@ from . import (
     installer_backup,
     installer_processes,
     marks,
+    prompt_memory,
     setup_prompt,
     unattended_setup,
 )
@@ -79,11 +80,13 @@ class ManualInstall:
         self._installer = task.installer
         self._options = options
         self._package = task.package
+        self._is_new_prompt = False
         self._logon = SetupSession(task.session, task.installer, task.before)
         self._scanners = MailScanners(task.session, task.installer)
 
     def install(self, unanswered: Attempt | None) -> Verdict:
         """Call an operator, and judge his Setup. ``unanswered``: the attempt of an earlier call."""
+        self._is_new_prompt = self._options.call
         attempt = self._start(unanswered) if self._options.call or unanswered is None else unanswered
         watch = SetupWatch(self._session, self._installer, attempt)
         self._wait(attempt, watch)
@@ -186,12 +189,16 @@ class ManualInstall:
         task = self._task
         preparations = self._follow_restarts(watch)
 
+        def save_before_outage(is_before: bool) -> None:
+            prompt_memory.set_before_outage(session.run_facts, session.host, is_before)
+
         def has_result() -> bool | None:
             setup_may_run = self._logon.poll()
             # This finds a restart. The later checks would take its stopped services for the beginning of Setup.
             has_ended = watch.has_result()
             if task.watch is not None:
                 task.watch.poll()
+                save_before_outage(task.watch.is_before_outage and not has_ended)
             self._scanners.poll(setup_may_run=setup_may_run)
             return has_ended or None
 
@@ -206,6 +213,8 @@ class ManualInstall:
             preparations.conditions,
             confirmation.path(session, task.installer.key) if attempt.has_confirmation_file else "",
         )
+        if task.watch is not None and self._is_new_prompt:
+            save_before_outage(not call.user_impact)
         try:
             wait_for_operator(
                 session,
@@ -218,6 +227,7 @@ class ManualInstall:
                 tolerate=(Unreadable,),
                 keeps_files=True,
                 preparations=preparations,
+                on_silence=partial(save_before_outage, False),
             )
         except MailStaysOffline:
             withdraw_call(session, task.installer.folder)

@@ -7,6 +7,7 @@ import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
 
+from ...formats.open_prompt import OpenPrompt
 from ...hosts.run_folder import RunFacts
 from .prompt_text import Call
 
@@ -31,12 +32,23 @@ def mark_as_open(facts: RunFacts, host: str, call: Call) -> None:
 def mark_as_closed(facts: RunFacts, host: str) -> None:
     """Remember that the run waits for no operator at a host."""
     facts.save(f"open prompt of {host}", b"")
+    set_before_outage(facts, host, False)
 
 
-def open_prompts(facts: RunFacts, hosts: Iterable[str]) -> list[str]:
-    """Return for whom and what the run waits, such as "an operator at N1 to run Setup"."""
-    texts = (facts.load(f"open prompt of {host}") for host in sorted(hosts))
-    return [text.decode() for text in texts if text]
+def set_before_outage(facts: RunFacts, host: str, is_before: bool) -> None:
+    """Remember whether Exchange still runs on a host whose operator is to stop it, as Setup does."""
+    if is_before:
+        facts.remember(f"no outage yet on {host}")
+    else:
+        facts.forget(f"no outage yet on {host}")
+
+
+def open_prompts(facts: RunFacts, hosts: Iterable[str]) -> list[OpenPrompt]:
+    """Return the prompts at which the run waits."""
+    texts = {host: facts.load(f"open prompt of {host}") for host in sorted(hosts)}
+    return [
+        OpenPrompt(host, text.decode(), facts.knows(f"no outage yet on {host}")) for host, text in texts.items() if text
+    ]
 
 
 def save_success_files(facts: RunFacts, host: str, files: Mapping[str, Sequence[str]]) -> None:

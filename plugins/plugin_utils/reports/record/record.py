@@ -18,6 +18,7 @@ from ...formats.clients import ClientOutage
 from ...formats.cluster import ClusterFacts
 from ...formats.host import DirectoryServer, Exchange, HostFacts, no_exchange
 from ...formats.incoming import read_as
+from ...formats.open_prompt import OpenPrompt
 from ...formats.results import FollowUp
 from ...formats.state_files import SavedMaintenance
 from ...formats.states import RunOutcome, TaskStatus
@@ -351,14 +352,16 @@ class Record:
         else:
             self._installing_since.pop(host, None)
 
-    def cut_off(self, at: str, *, in_a_step: Collection[str] | None = None, awaited: Iterable[str] = ()) -> None:
+    def cut_off(self, at: str, *, in_a_step: Collection[str] | None = None, prompts: Sequence[OpenPrompt] = ()) -> None:
         """Record that the run ends before its playbook does.
 
-        in_a_step: the hosts on which a step may be in progress, if that is known. awaited: the operators' open work.
+        in_a_step: the hosts on which a step may be in progress, if that is known. prompts: the open ones.
         """
         self._cut_off_at = at
-        self._between_steps = set() if in_a_step is None else find_hosts_between_steps(self._plan, in_a_step)
-        self._open_prompts = [problem_of_open_prompt(scrub(text)) for text in awaited]
+        self._open_prompts = scrub([problem_of_open_prompt(prompt) for prompt in prompts])
+        if in_a_step is not None:
+            not_begun = {prompt.host for prompt in prompts if prompt.is_before_outage}
+            self._between_steps = find_hosts_between_steps(self._plan, set(in_a_step) - not_begun)
 
     def cut_off_while_leaving(self, host: str, at: str) -> None:
         """Record that the run ends while it puts a server into maintenance mode, so that this step has no result."""
@@ -392,7 +395,7 @@ class Record:
         """Record that the run ends during an installation. Up to Exchange 2003, that may be what stops a server."""
         if self.check_mode:
             return
-        if host in self.servers.mail.stopped_by_setup:
+        if host in self.servers.mail.stopped_by_setup and host not in self._between_steps:
             self.servers.taken_out(host, at, for_update=True)
         self.servers.clusters.cut_off_while_installing(host, self._plan["steps"])
 

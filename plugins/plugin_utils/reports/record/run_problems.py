@@ -6,6 +6,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ...formats.open_prompt import OpenPrompt
 from ..scrub import scrub
 
 Problem = dict[str, str]
@@ -53,9 +54,12 @@ def _with_known_keys(problem: Mapping[str, Any]) -> Problem:
     return entry
 
 
-def problem_of_open_prompt(awaited: str) -> Problem:
+def problem_of_open_prompt(prompt: OpenPrompt) -> Problem:
     """Return the problem of a run that was cut off at a prompt."""
-    return {"host": "", "what": f"The run was interrupted while it waited for {awaited}.", "remedy": ""}
+    what = f"The run was interrupted while it waited for {prompt.awaited}."
+    if prompt.is_before_outage:
+        what += " Exchange was still running there, but a Setup that has begun goes on, and stops it."
+    return {"host": "", "what": what, "remedy": ""}
 
 
 def problem_of_unexplained_stop(missing_steps: Sequence[str], *, has_ended: bool) -> Problem:

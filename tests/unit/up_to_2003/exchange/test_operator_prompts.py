@@ -9,17 +9,20 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.prompt_memory import open_prompts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_prompt import describe_call
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.caller import Caller
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.operator_outage import (
     ServiceWatch,
+    install_by_operator,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.virtual_server import (
     _operator_call,
 )
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.attended_server import Server
 
 SP2 = "exchange2003-sp2"
 CALLERS = {"role": Caller(is_ours=True), "task": Caller(is_custom=True), "ad_hoc": Caller()}
@@ -153,3 +156,22 @@ def test_no_warning_that_protects_mail_is_left_out_of_a_repeated_prompt(session:
     for warning in (condition, "Do not restart this node", 'net stop "Scan"', "never choose Ignore", "Do not move"):
         assert warning in always
     assert "Run Setup for" not in always
+
+
+def test_an_open_prompt_knows_whether_setup_has_stopped_exchange() -> None:
+    server = Server()
+    session = server.session
+    readings = []
+
+    def read_every_ten_seconds() -> None:
+        is_running = server.host.services["MSExchangeIS"].state == "running"
+        readings.extend((is_running, each.is_before_outage) for each in open_prompts(session.run_facts, [session.host]))
+        session.world.clock.after(10, read_every_ten_seconds)
+
+    read_every_ten_seconds()
+    assert install_by_operator(session, server.update, method="operator", timeout=1800)["success"]
+
+    assert readings[0] == (True, True)
+    assert readings.count((False, False)) > 10
+    # The run reads the server at least every half minute.
+    assert readings.count((False, True)) <= 3

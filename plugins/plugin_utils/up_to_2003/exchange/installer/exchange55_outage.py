@@ -102,6 +102,11 @@ class Outage:
             self._online_at = self._session.clock.now()
 
     @property
+    def is_before_outage(self) -> bool:
+        """True while no reading has found the group offline."""
+        return self._offline_at is None
+
+    @property
     def is_ongoing(self) -> bool:
         """True while the group is still offline."""
         return self._offline_at is not None and self._online_at is None

@@ -25,6 +25,7 @@ class ServiceWatch:
         self._names: Sequence[str] = MAIL_SERVICES_IN_5_5
         if procedure_for(update).uses_active_directory:
             self._names = (*MAIL_SERVICES_IN_2000_AND_2003, "W3SVC")
+        self.is_before_outage = False
         self._needed: set[str] = set()
         self._last_seen_running: float | None = None
         self._has_ended = False
@@ -33,7 +34,7 @@ class ServiceWatch:
 
     def poll(self) -> None:
         """Read the services once."""
-        self._are_running()
+        self.is_before_outage = self._are_running()
 
     def follow_restart(self) -> None:
         """Read the services again, to find the end of the restart's outage."""
