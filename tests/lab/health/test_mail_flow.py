@@ -279,7 +279,7 @@ def test_only_a_run_that_changes_servers_sends_messages(tmp_path: Path) -> None:
     with lab_of(tmp_path, {"update": SU, "hosts": {"ex1": SE}}) as (lab, _installed):
         assert messages(lab.run("ready")) == []
         assert messages(lab.run(check=True)) == []
-        assert len(messages(lab.run())) == 4
+        assert len(messages(lab.run())) == 6, "two before the update, after it, and at the end"
         assert messages(lab.run()) == []
 
 
@@ -292,7 +292,7 @@ def test_the_record_says_that_the_test_is_turned_off(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("settings", "is_named"), [({}, True), ({"mailops_exchange_canary": True}, False)], ids=["together", "canary"]
+    ("settings", "is_named"), [({"mailops_exchange_canary": False}, True), ({}, False)], ids=["together", "canary"]
 )
 def test_the_plan_names_the_servers_that_get_the_update_together(
     tmp_path: Path, settings: dict[str, Any], is_named: bool
