@@ -30,6 +30,7 @@ FROZEN = {
     "1.3.0, relaunched": RELAUNCHED_1_3,
     "1.11.0": RELEASE_1_11,
     "1.14.0": RELEASE_1_14,
+    "2.0.0": load("record_of_2.0.0.json"),
 }
 
 
@@ -45,7 +46,8 @@ def values(data: Any, path: str = "") -> dict[str, Any]:
 def test_no_value_is_lost(release: str) -> None:
     record: Any = read_record(FROZEN[release], "record")
     assert [describe_task(task) for task in record["follow_ups"]] == FROZEN[release]["due"]
-    record["observed"]["lasting_tasks"] = [describe_task(task) for task in record["observed"]["lasting_tasks"]]
+    if "follow_ups" not in FROZEN[release]:
+        record["observed"]["lasting_tasks"] = [describe_task(task) for task in record["observed"]["lasting_tasks"]]
     assert values(FROZEN[release]).items() <= values(record).items()
 
 
