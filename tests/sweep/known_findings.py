@@ -33,6 +33,7 @@ class Limit(StrEnum):
     LAST_RESTART = "a member that dies after the last step gets two hours"
     NO_QUORUM = "a member cannot rejoin a cluster without quorum"
     SLOW_START = "a copy or a service that does not start gets ten minutes at each try"
+    SETTLING = "a damaged server gets a quarter of an hour to recover"
 
 
 @dataclass(frozen=True)
@@ -187,6 +188,7 @@ _AFTER_MISHAPS = (
     # The failback or the last check waits. No minutes are covered, so all databases are mounted.
     Known(Limit.SLOW_START, (Clause.LATE_ALARM,), _DAGS, ("store-lasting/*",), ("*",), 0),
     Known(Limit.SLOW_START, (Clause.LATE_ALARM,), ("dag",), ("down/*", "dead/*"), _LAST_MEMBER_RETURNS, 0),
+    Known(Limit.SETTLING, (Clause.LATE_ALARM,), _DAGS, ("database/*", "copy/*", "pages/*"), ("*",), 20),
 )
 
 _AFTER_FAILURES = (

@@ -4,6 +4,7 @@
 """Mishaps of Exchange 2013 and later that damage an updated server until their cure, while all its services run."""
 
 from ansible_collections.mailops.exchange.lab.powershell.copies import HEALTHY, Copy, Database
+from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.tests.support.faults import administrator
 from ansible_collections.mailops.exchange.tests.sweep.mishaps import ALWAYS, Mishap
 
@@ -85,6 +86,9 @@ class DeliveryFails(Damage):
 
     def _damage(self) -> None:
         self.world.faults.load([{"host": self.victim, "on": "mail", "do": "undelivered", "times": ALWAYS}])
+
+    def disables(self, host: Host) -> bool:
+        return self.forbids_done and host is self.host
 
 
 DAMAGE = {"database": DatabaseFails, "copy": CopyFails, "pages": PagesFail, "delivery": DeliveryFails}

@@ -109,6 +109,8 @@ class Conductor:
         self.extra = extra or {}
         self.groups = {name: list(group["hosts"]) for name, group in inventory["all"]["children"].items()}
         self.inventory = variables_of(inventory)
+        if limit is not None:
+            self.inventory = {host: {**own, "ansible_limit": ",".join(limit)} for host, own in self.inventory.items()}
         self.facts: dict[str, dict[str, Any]] = {name: {} for name in self.inventory}
         self.hostvars = HostVars(self)
         self.failed: set[str] = set()
