@@ -104,8 +104,8 @@ def test_an_offer_counts_if_it_outlasts_the_update(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, update: Any, is_rerun: bool, is_newer: bool
 ) -> None:
     update_guide.set_today(monkeypatch, date(2026, 12, 20))
-    title = "Security Update For Exchange Server Subscription Edition (KB5999901)"
-    offer = {"kb": "KB5999901", "title": title, "build": "15.2.2562.70" if is_newer else "15.2.2562.58"}
+    kb, build = ("KB5999901", "15.2.2562.70") if is_newer else ("KB5133455", "15.2.2562.58")
+    offer = {"kb": kb, "title": f"Security Update For Exchange Server Subscription Edition ({kb})", "build": build}
     server = estate(DECEMBER, build="15.2.2562.17", update_source="microsoft_update", windows_updates=[offer])
     with bench(server, tmp_path, extra={**QUICK, "mailops_exchange_update": update}) as lab:
         host = lab.world.hosts["ex1"]

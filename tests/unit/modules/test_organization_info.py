@@ -105,9 +105,11 @@ def test_queues_behind_a_thousand_others(site: Site) -> None:
 
 def test_mitigations_and_overrides_are_listed(site: Site) -> None:
     site.organization.servers["ex1"].mitigations = ["M2.1.0"]
+    site.organization.servers["ex1"].blocked_mitigations = ["M1.1"]
     site.organization.overrides["EnableRouteThroughMSGraphFeature"] = ["Enabled=False"]
     found = read(site, aspects=["overrides"])["organization"]
     assert [each["mitigations"] for each in found["servers"].values()] == [["M2.1.0"], [], []]
+    assert [each["blocked_mitigations"] for each in found["servers"].values()] == [["M1.1"], [], []]
     assert found["overrides"] == [{"name": "EnableRouteThroughMSGraphFeature", "parameters": ["Enabled=False"]}]
 
 
