@@ -19,6 +19,10 @@ from .setup_job import SetupJob
 class OutageWatch(Protocol):
     """Measures the outage that an installation causes."""
 
+    @property
+    def is_before_outage(self) -> bool:
+        """True if the last reading has shown that Setup has not stopped Exchange yet."""
+
     def poll(self) -> None:
         """Read the server once."""
 
