@@ -284,6 +284,8 @@ def test_a_run_that_is_ended_says_stopped(site: Path, how: signal.Signals) -> No
     # Python ignores a Ctrl-C during a fork, so it is sent when the task has started.
     waits = {"ansible.builtin.debug": {"msg": f"{{{{ lookup('pipe', 'touch {site}/waits; sleep 30') }}}}"}}
     first, second = next(iter(plan["turns"].values()))["steps"][:2]
+    # It stands in for the second step.
+    waits["vars"] = {"exchange_roll_steps": [second]}
     plays[0]["tasks"] = [plays[0]["tasks"][0], say(step=first), waits]
     command, environment = prepared(site, plays, "-e", "my_password=hunter2")
 

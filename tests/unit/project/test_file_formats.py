@@ -39,6 +39,7 @@ def test_the_schema_describes_a_record() -> None:
     record.step_done(
         "mbx1", {"step": step, "before": {}, "after": {}, "msg": "x"}, "2026-11-22T20:00:00Z", status="failed"
     )
+    record.window_overridden({"start": "Saturday 22:00", "end": ""})
     made, described = record.to_dict(), schema("record")
     parts = described["$defs"]
     # Only the playbook ready and a rehearsal add these keys.

@@ -220,3 +220,14 @@ def test_the_plan_shows_the_build_of_each_server_before_and_after() -> None:
     assert "| mbx1 | Service Pack 2 (7638) | unchanged |  |" in made["plan.md"]
     assert made["plan.html"].count("<strong>Service Pack 2 (7638)</strong>") == 2
     assert "Change ticket" not in made["plan.html"]
+
+
+def test_the_plan_shows_the_builds_of_a_dag() -> None:
+    world = DagWorld()
+    world.dag("DAG1", plain(2, {"DB01": "12", "DB02": "21"}))
+    plan = world.plan()
+    page = render_plan_files(plan, make_schedule(plan, {}), [])["plan.md"]
+
+    for step in (step for step in plan["steps"] if step["step"] == "install_update"):
+        assert step["before"]["build"] != step["after"]["build"]
+        assert f"| {step['host']} | build {step['before']['build']} | build {step['after']['build']} |" in page
