@@ -68,7 +68,8 @@ def _block(
     host = session.host
     waiting = short(options["waiting"]) if options["waiting"] else None
     moves = member_block.moves_away(dag, member, [short(name) for name in options["avoid"]], waiting)
-    if not moves:
+    # A member that has lost its databases in an earlier run stays blocked without any.
+    if moves is None or not (moves or saved):
         text = "It cannot deliver mail to its databases. It keeps them, because no other member can serve them all."
         return {"changed": False, "moves": [], "msg": f"{host} is not blocked.", "due": [task_for(host, text)]}
 

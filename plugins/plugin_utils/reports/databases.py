@@ -130,12 +130,9 @@ def describe_failbacks(steps: Sequence[RecordedStep]) -> list[str]:
     databases_by_member: dict[tuple[str, str], list[str]] = {}
     for step in steps:
         active = (step.get("after") or {}).get("active")
-        if (
-            step["step"] == "move_database_home"
-            and step["status"] == "ok"
-            and active
-            and active == step.get("node", active)
-        ):
+        # Exchange may have suppressed the move. With the key ``planned``, the database had already failed back.
+        is_back = step["changed"] or "planned" in (step.get("before") or {})
+        if step["step"] == "move_database_home" and step["status"] == "ok" and active and is_back:
             databases_by_member.setdefault((str(step["cluster"]), str(active)), []).append(str(step["object"]))
     lines = []
     for (dag, member), moved in sorted(databases_by_member.items()):

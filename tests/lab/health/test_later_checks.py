@@ -4,15 +4,25 @@
 """A server of Exchange 2013 or later that breaks after it has passed the check of its own update."""
 
 from collections.abc import Callable, Iterator
+from datetime import datetime
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
-from ansible_collections.mailops.exchange.tests.support.faults.administrator import kill, organization, wait
-from ansible_collections.mailops.exchange.tests.support.faults.closing_window import END, OPEN, close_window_after
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    kill,
+    organization,
+    type_commands,
+    wait,
+)
+from ansible_collections.mailops.exchange.tests.support.faults.closing_window import END, OPEN
+from ansible_collections.mailops.exchange.tests.support.playbooks import templates
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended
+from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import playbook as own_playbook
 from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage, last_lines
 
 TWO = ("ex1", "ex2")
@@ -84,8 +94,9 @@ def with_state_file(stage: Stage) -> list[str]:
 
 def first_window(stage: Stage) -> None:
     """Update one server, after which the maintenance window ends."""
+    later = SimpleNamespace(now=lambda zone=None: datetime(2100, 1, 1, tzinfo=zone))
     with pytest.MonkeyPatch.context() as night:
-        close_window_after(night, "end_maintenance")
+        at_installer(stage, 1, lambda: night.setattr(templates, "CLOCK", later))
         assert stage.run(extra={END: OPEN}).outcome == "stopped"
     assert len(stage.installations) == 1
 
@@ -133,7 +144,7 @@ def test_pages_that_fail_on_the_first_member_keep_the_update_from_the_third(tmp_
         assert with_state_file(stage) == []
 
 
-def test_a_crash_alone_fails_nothing_and_the_services_that_ran_are_started(single: Stage) -> None:
+def test_a_crash_alone_fails_nothing(single: Stage) -> None:
     at_installer(single, 2, lambda: single.hosts["ex1"].crash())
     assert single.run().outcome == "done"
 
@@ -150,6 +161,24 @@ def test_a_stopped_transport_fails_the_run_and_the_rerun_starts_it(single: Stage
     at_installer(single, 2, lambda: stop_service(single, "MSExchangeTransport"))
     assert blamed(single.run()) == {"ex1"}
     assert single.run().outcome == "done"
+
+
+def test_an_updated_server_that_somebody_puts_into_maintenance_mode_fails_the_run(single: Stage) -> None:
+    offline = "Set-ServerComponentState EX1 -Component ServerWideOffline -Requester Maintenance -State Inactive"
+    at_installer(single, 2, lambda: type_commands(single.lab, "ex1", [offline]))
+    run = single.run()
+    assert blamed(run) == {"ex1"}
+    assert "maintenance mode" in run.record["problems"][0]["what"]
+
+
+def test_the_role_fails_in_an_own_play_for_a_server_that_is_held_back(tmp_path: Path) -> None:
+    with Stage(Topology("se", "single"), tmp_path) as stage:
+        stage.build(names=THREE, imitated=False)
+        at_installer(stage, 2, lambda: dismount(stage, "DB-ex1"))
+        run = stage.lab.run(own_playbook(tmp_path, "exchange_mailbox_server"))
+        assert run.status == 2
+        assert stage.installations == ["ex1", "ex2"]
+        assert "ex1" in blamed(run)
 
 
 def test_a_pilot_that_is_done_is_not_checked_again(single: Stage) -> None:
@@ -246,3 +275,22 @@ def test_accepting_a_failed_mail_test_unblocks_the_member(tmp_path: Path) -> Non
         wait(stage.lab, 3600)
         assert stage.run(extra={"mailops_exchange_mail_failure": "continue"}).outcome == "done"
         assert blocked(stage) == []
+
+
+def test_no_member_is_blocked_if_none_can_deliver(tmp_path: Path) -> None:
+    with dag_of(tmp_path, TWO) as stage:
+        break_delivery(stage, 2)
+        # The first member breaks when the failback has begun, after all of its tests before the end of the run.
+        with pytest.MonkeyPatch.context() as night:
+            step_done = Record.step_done
+
+            def break_first(record: Record, host: str, result: Any, at: str, **more: Any) -> None:
+                if (result.get("step") or {}).get("step") == "move_database_home":
+                    stage.fault(stage.hosts[stage.installations[0]], "mail", "undelivered")
+                step_done(record, host, result, at, **more)
+
+            night.setattr(Record, "step_done", break_first)
+            run = stage.run()
+        assert blamed(run) == set(TWO)
+        assert blocked(stage) == []
+        assert set(final_state(stage)["databases"].values()) == set(TWO)

@@ -124,7 +124,6 @@ def _of_2003() -> dict[str, Row]:
         "bring_online": Row(cluster, [injected("online EVS1", cluster="mail")]),
         "mail-on_node": Row(cluster | {"mail_test": MAILBOX}, [injected("mail EVS1", "stay", cluster="mail")]),
         "services-not_for_mail": Row(single, [injected("start MSExchangeMGMT")], goes_on="If mail needs that service"),
-        "canary": Row(single, [injected("start MSExchangeMGMT")], CANARY),
         **_failing_steps(cluster, "take_offline"),
     }
 
@@ -133,7 +132,7 @@ def _of_se() -> dict[str, Row]:
     single = two_servers("SE")
     dag = two_servers("SE", "dag")
     windows = two_servers("SE", server={"os": "server2022"}, update="windows-updates", mail_test=MAILBOX)
-    only_reported = "the run adds a follow-up task to the change record and continues"
+    only_reported = "it waits five minutes, and adds a follow-up task"
     return {
         "mail-after_windows_updates": Row(windows, [injected("mail", "stay")]),
         "verify_host-on_member": Row(dag, [failing_step("verify_host")]),

@@ -31,7 +31,6 @@ def test_each_step_and_check_from_the_installer_onwards_has_a_row() -> None:
         "2000-mail",
         "2003-verify_host",
         "2003-bring_online",
-        "2003-canary",
         "SE-mail-after_windows_updates",
         "SE-verify_host-on_member",
         "SE-end_maintenance",
