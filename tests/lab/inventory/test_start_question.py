@@ -18,7 +18,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.run import start_
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER, SINGLE, interrupt
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import cancel_the_wait
-from ansible_collections.mailops.exchange.tests.support.playbooks.person import PROMPT, person_at_terminal, starts
+from ansible_collections.mailops.exchange.tests.support.playbooks.person import (
+    CONFIRMATION,
+    NAME,
+    PROMPT,
+    person_at_terminal,
+    starts,
+)
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS, serving, write
 
 ASK = {"mailops_exchange_ask": True}
@@ -76,6 +82,28 @@ def test_only_yes_after_the_question_starts_the_update(tmp_path):
         bash.sendline("yes")
         assert exit_code(bash) == 0
         assert json.loads((tmp_path / "record/record.json").read_text())["changed"]
+
+
+def test_one_command_asks_for_the_confirmations_and_ctrl_c_there_stores_nothing(tmp_path):
+    command = f"""{APPLY} -e '{{"mailops_exchange_statements": []}}'; echo code=$?"""
+    with shell(tmp_path) as (lab, bash):
+        bash.sendline(command)
+        bash.expect(CONFIRMATION)
+        bash.sendline("yes")
+        bash.expect(CONFIRMATION)
+        bash.sendintr()
+        assert exit_code(bash) != 0
+        assert "Traceback" not in bash.before
+        assert not list(tmp_path.rglob("*-confirmations.json"))
+
+        bash.sendline(command)
+        for prompt, answer in ((CONFIRMATION, "yes"), (CONFIRMATION, "yes"), (NAME, "{{ 6 * 7 }}"), (PROMPT, "yes")):
+            bash.expect(prompt)
+            assert not [call for call in lab.calls if call["changes"]]
+            bash.sendline(answer)
+        assert exit_code(bash) == 0
+    (stored,) = tmp_path.rglob("*-confirmations.json")
+    assert json.loads(stored.read_text())["release_notes"][0]["who"] == "{{ 6 * 7 }}"
 
 
 def test_a_run_that_is_piped_into_tee_does_not_ask(tmp_path):
