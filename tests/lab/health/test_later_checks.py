@@ -164,6 +164,7 @@ def test_a_stopped_transport_fails_the_run_and_the_rerun_starts_it(single: Stage
 
 
 def test_an_updated_server_that_somebody_puts_into_maintenance_mode_fails_the_run(single: Stage) -> None:
+    single.lab.may_break(12, because="an administrator takes a server offline during the update of another")
     offline = "Set-ServerComponentState EX1 -Component ServerWideOffline -Requester Maintenance -State Inactive"
     at_installer(single, 2, lambda: type_commands(single.lab, "ex1", [offline]))
     run = single.run()
