@@ -62,7 +62,9 @@ def test_a_failback_at_every_moment_costs_no_further_switchover(
     assert not calls(run, 'sc stop "MSExchangeRepl"')
     shown = [line for line in list_final_locations(run.record) if "automatic failback" in line]
     assert len(shown) == len(calls(run, "becomes active (home)")) == 2
-    assert "is already active on" in capsys.readouterr().out
+    screen = capsys.readouterr().out
+    moves = [step for step in run.record["steps"] if step["step"].startswith("move_database")]
+    assert {(step["changed"], step["words"] in screen) for step in moves} == {(True, True), (False, False)}
     assert sum("1 switchover not measured" in line for line in summary(run.record, "")) == 2
 
 

@@ -17,7 +17,7 @@ CODE = "plugins/plugin_utils/"
 PAGES = ("docs/when-it-stops.md", "docs/exchange-2003/when-it-stops.md")
 SOURCES = ("reports", "readiness", "actions/recording")
 """The code that composes the last lines. A new file in one of these folders counts."""
-OTHER_REPORTS = ("reports/plan", "reports/patches", "reports/rollback.py")
+OTHER_REPORTS = ("reports/plan", "reports/patches", "reports/rollback.py", "readiness/confirmation_questions.py")
 ALARM = re.compile(r"(?<![\w$%-])(?:[A-Z]{2,}(?: [A-Z]{2,})+|[A-Z]{6,})(?![\w-])")
 """A single shorter word is an abbreviation, such as DAG or HTTPS."""
 HEADING = re.compile(r"^(?:  )?([A-Z][a-z-]+(?: [a-z]+){0,2})(?: \{\}|, [a-z ]+)?:(?: |$)")
