@@ -54,7 +54,7 @@ def test_the_chosen_options_appear_on_the_command_line(tmp_path: Path, choices: 
     [
         (r"{package: {path: '\\fs1\iso\ExchangeServer2019-x64-CU15.ISO'}}", "cannot mount an ISO file"),
         ("{choices: {diagnostic_data: perhaps}}", "true or false"),
-        ("{choices: {telemetry: true}}", "diagnostic_data and extended_protection"),
+        ("{choices: {telemetry: true}}", "diagnostic_data, extended_protection and product_key"),
     ],
 )
 def test_invalid_settings_are_reported_before_anything_starts(tmp_path: Path, text: str, words: str) -> None:

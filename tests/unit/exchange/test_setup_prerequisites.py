@@ -57,7 +57,9 @@ def read(cached: str, *, services: str = "", policy: dict[str, Any] | None = Non
         registry[setup_prerequisites.EVENT_LOG_KEY] = {"CustomSD": ("REG_SZ", rights)} if rights else {}
         return Answers(outputs, RegistryReading(values=registry), {})
 
-    session = cast("Any", SimpleNamespace(ask=ask, host="ex1"))
+    session = cast(
+        "Any", SimpleNamespace(ask=ask, host="ex1", system_root=r"C:\Windows", file_version=lambda _path: None)
+    )
     return setup_prerequisites.read(session, SERVER, updates("exchange2019-cu15"))
 
 

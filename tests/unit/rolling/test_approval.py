@@ -110,7 +110,11 @@ def test_every_difference_from_the_approved_plan_is_reported(change: Callable[[W
 
 @pytest.mark.parametrize(
     ("updates", "options", "words"),
-    [([SP2], {"lanes": 1}, "options"), ([SP2], {"failover_test": "none"}, "options"), ([HOTFIX], {}, "updates")],
+    [
+        ([SP2], {"lanes": 1}, "option lanes"),
+        ([SP2], {"failover_test": "none"}, "option failover_test"),
+        ([HOTFIX], {}, "updates"),
+    ],
 )
 def test_other_updates_and_another_order(updates: list[Any], options: dict[str, Any], words: str) -> None:
     approved = kept(make_plan(mail().estate(), [SP2], {}))
