@@ -30,7 +30,7 @@ NO_KEY = {"mailops_exchange_product_key": None}
 def rtm(folder: Path, *faults: dict[str, Any], without_key: str = "trial") -> AbstractContextManager[Bench]:
     server = {"product": "se", "build": "15.2.2562.58", "setup": {"minutes": 2, "without_key": without_key}}
     estate = {"update": [CU1, DECEMBER], "hosts": {"ex1": server}, "directory": {"prepared_for": CU1}}
-    return calm_bench(folder, estate, *faults, imitated=True, extra=QUICK)
+    return calm_bench(folder, estate, *faults, extra=QUICK)
 
 
 def answer(folder: Path, choice: str | None) -> None:
@@ -141,7 +141,7 @@ def test_a_job_that_does_not_start_leaves_no_key(tmp_path: Path, monkeypatch: py
 def test_a_member_with_six_databases_needs_its_key(tmp_path: Path) -> None:
     hosts = {name: {"product": "se", "build": "15.2.2562.56"} for name in ("ex1", "ex2")}
     dag = {"members": [*hosts], "databases": {f"DB{number}": {"copies": [*hosts]} for number in range(6)}}
-    with calm_bench(tmp_path, {"update": CU1, "hosts": hosts, "dags": {"DAG1": dag}}, imitated=True) as lab:
+    with calm_bench(tmp_path, {"update": CU1, "hosts": hosts, "dags": {"DAG1": dag}}) as lab:
         answer(tmp_path, "manual")
         checks = lab.run("ready", extra=NO_KEY).record["gates"]
         failed = [row["host"] for row in checks if "5 of its 6 databases" in row["observed"]]

@@ -30,7 +30,7 @@ def results(run) -> list[str]:
 
 
 def test_a_closed_port_refuses_the_update_until_the_check_is_turned_off(closed_port: int, tmp_path: Path) -> None:
-    with bench(complete(SINGLE), tmp_path, imitated=True) as lab:
+    with bench(complete(SINGLE), tmp_path) as lab:
         refused = lab.run("apply", extra={PORT: closed_port})
         assert refused.outcome == "refused"
         assert results(refused) == ["failed"]
@@ -40,7 +40,7 @@ def test_a_closed_port_refuses_the_update_until_the_check_is_turned_off(closed_p
 
 
 def test_a_check_that_stops_no_run_may_be_unreadable(closed_port: int, tmp_path: Path) -> None:
-    with bench(complete(SINGLE), tmp_path, imitated=True) as lab:
+    with bench(complete(SINGLE), tmp_path) as lab:
         run = lab.run("apply", extra={PORT: closed_port, "mailops_exchange_web_failure": "continue"})
         assert run.outcome == "done"
         assert results(run) == ["passed"]

@@ -83,7 +83,7 @@ def test_a_step_that_may_have_nothing_to_do_is_announced_only_if_it_has(tmp_path
         "hosts": {"n1": node, "n2": node | {"setup": {"exit_code": 3010}}},
         "clusters": {"mail": {"virtual_servers": {"EVS1": {"owner": "n1"}}}},
     }
-    with bench(complete(estate), tmp_path, imitated=True) as lab:
+    with bench(complete(estate), tmp_path) as lab:
         run = lab.run()
     shown = "\n".join([*run.said, capsys.readouterr().out])
 

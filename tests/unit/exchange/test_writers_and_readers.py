@@ -106,7 +106,8 @@ def test_any_result_of_a_mail_test_is_read(
 ) -> None:
     remove_json(modern, server_record.STATE_FILE)
     before = {server: {"smtp": "delivered"} for server in failed}
-    _save_result(modern, incomplete_recovery.IncompleteRecovery(before={"updates": installed}), failed, before, named)
+    tests: Any = [{"server": server} for server in failed]
+    _save_result(modern, incomplete_recovery.IncompleteRecovery(before={"updates": installed}), tests, before, named)
     saved = incomplete_recovery.read_current(modern).mail or {}
     assert saved.get("servers", []) == failed
     assert saved.get("before", {}) == before
