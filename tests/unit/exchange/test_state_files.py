@@ -5,6 +5,8 @@
 """Owner notes: no text that cmd.exe could misread ever reaches it."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor, wait
+from pathlib import Path
 
 import pytest
 from hypothesis import given
@@ -14,9 +16,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.json_files import (
     json_lines,
     path_of,
+    read_json,
     write_json,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.saved_plans import unpack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_plan, no_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.plan_text import pack
@@ -103,3 +107,30 @@ def test_an_approved_plan_lies_on_a_host_until_it_is_carried_out(session: LabSes
     assert approved_plan.read(session) == ""
     write_json(session, approved_plan.STATE_FILE, {"plan": 5})
     assert approved_plan.read(session) == ""
+
+
+def test_two_tasks_that_check_the_same_server_leave_its_state_file_whole(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The servers of a wave all check the first updated one. A long file takes several calls."""
+    world = world_of(CLUSTER)
+    first = LabSession(world, "n1")
+    second = LabSession(world, "n1")
+    first.run_facts = RunFacts(tmp_path)
+    second.run_facts = RunFacts(tmp_path)
+    content = {f"database {number}": "not mounted" for number in range(300)}
+    change = first.change
+    other_writes = []
+
+    with ThreadPoolExecutor() as pool:
+
+        def change_and_let_other_task_run(line: str, what: str) -> None:
+            change(line, what)
+            if ".new" in line and not other_writes:
+                other_writes.append(pool.submit(write_json, second, "server.json", content))
+                wait(other_writes, timeout=0.5)
+
+        monkeypatch.setattr(first, "change", change_and_let_other_task_run)
+        write_json(first, "server.json", content)
+    other_writes[0].result()
+    assert read_json(first, "server.json") == content

@@ -105,7 +105,9 @@ def write_json(session: Session, name: str, content: Mapping[str, Any]) -> None:
     if folder not in session.existing_folders:
         session.make_dir(folder)
         session.existing_folders.add(folder)
-    session.write_text(path_of(session, name), json_lines(content))
+    # The servers of a wave check the same updated one at once, and their tasks would share the temporary file.
+    with session.run_facts.exclusively(f"{name} is written on {session.host}"):
+        session.write_text(path_of(session, name), json_lines(content))
     _delete_legacy_file(session, name)
 
 
