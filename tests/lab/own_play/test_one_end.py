@@ -107,10 +107,12 @@ def test_the_last_try_of_a_failback_in_another_dag(
                 lab.world.faults.load([{"dag": "NORTH", "on": "move Staff", "do": "fail", "times": refusals}])
 
         lab.world.observers.append(refuse_the_failback)
+        lab.may_miss("SOUTH/Sales", because="the DAG may fail it back by itself during the last checks")
         run = lab.run(command, extra=hooks(tmp_path, "always"))
         assert any("NORTH is not finished" in line for line in run.said)
         assert run.status == FAILED
         assert {problem["host"] for problem in run.record["problems"]} == failing
         assert ("Staff" in printed(run, "outcome")[0]) is ("m1" in failing)
-        assert ("m2" in hosts_with(lab, "server.json")) is ("m1" in failing)
+        state_file = lab.world.hosts["m2"].files.read(r"C:\Windows\mailops\roll\server.json")
+        assert (b'"group"' in state_file) is ("m1" in failing)
         assert hosts_with(lab, "run.json") == []
