@@ -15,7 +15,7 @@ from ..reports.rollback import planned_hosts_by_update
 from ..rolling.confirmations import do_users_wait, ends_outage
 from ..rolling.data_format import Plan, is_modern_turn
 from ..updates.saved_progress import is_drained_by_run, saved_progress
-from ..updates.server_state import server_state
+from ..updates.server_state import ServerState, server_state
 from ..wording.durations import format_estimate
 from ..wording.lists import summarise_names
 
@@ -31,10 +31,14 @@ _PROMPT = "Type yes to continue:"
 def servers_to_return(plan: Plan, hosts: Mapping[str, HostFacts]) -> list[str]:
     """Return the servers whose work waits for no answer, because an earlier run has left them out of service.
 
-    Up to Exchange 2003, a server returns by finishing its update, together with its cluster or pool.
+    Up to Exchange 2003, a server returns by finishing its update, together with its cluster or pool. A DAG member that
+    stays blocked for activation can wait, because others serve its databases.
     """
+    states = {host: server_state(host, facts) for host, facts in hosts.items()}
     servers = {
-        host for host, facts in hosts.items() if server_state(host, facts).is_left_by_run or is_drained_by_run(facts)
+        host
+        for host, state in states.items()
+        if (state.is_left_by_run and state is not ServerState.ACTIVATION_BLOCKED) or is_drained_by_run(hosts[host])
     }
     clusters = {plan["clusters"][host] for host in servers if host in plan["clusters"]}
     old_turns = [turn for turn in plan["turns"].values() if not is_modern_turn(turn)]

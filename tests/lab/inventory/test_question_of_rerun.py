@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import Cause
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, interrupt, is_out, report
-from ansible_collections.mailops.exchange.tests.support.faults.administrator import after
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, server
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.person import person_at_terminal
 
@@ -126,6 +126,25 @@ def test_a_returned_server_that_is_unhealthy_keeps_the_next_one_from_its_update(
     assert rerun.status
     assert "MSExchangeMailboxReplication" in report(rerun)
     assert "ex1" not in hosts_with("begin_maintenance", rerun)
+
+
+def test_a_member_that_cannot_deliver_gets_no_newer_update_without_yes(tmp_path, operator):
+    older, newer = "exchange-2026-10-su", "exchangese-rtm-2026-12-su"
+    estate = {
+        "update": [older, newer],
+        "hosts": {name: {"product": "se", "setup": {"minutes": 1}} for name in ("ex1", "ex2")},
+        "dags": {
+            "DAG1": {"members": ["ex1", "ex2"], "witness": "fs1", "databases": {"DB": {"copies": ["ex1", "ex2"]}}}
+        },
+    }
+    fault = {"host": "ex2", "on": "mail", "do": "undelivered", "after": "install", "times": 1000}
+    with site(tmp_path, estate, fault) as lab:
+        assert lab.run(extra={"mailops_exchange_update": older}).outcome == "stopped"
+        assert server(lab, "ex2").activation_policy == "Blocked"
+        rerun = lab.run(extra={**ASK, "mailops_exchange_update": newer})
+        assert server(lab, "ex2").activation_policy == "Blocked"
+    assert len(operator.questions) == 1
+    assert not hosts_with("install_update", rerun)
 
 
 def test_a_cluster_that_is_in_service_gets_no_failover_without_yes(tmp_path, operator):
