@@ -62,7 +62,7 @@ def test_no_group_needs_fewer_rounds(first: int) -> None:
     for seed in range(first, first + 60):
         group = any_group(seed)
         world, least = world_of(group), fewest(group)
-        options = {"members_at_once": group.at_once or "most", "copies_left": group.copies_left}
+        options = {"members_at_once": group.at_once or "most", "copies_left": group.copies_left, "canary": False}
         try:
             plan = world.plan(**options)
         except NoPlan:
@@ -100,7 +100,7 @@ def test_sixteen_members_with_a_hundred_databases(copies: int, left: int) -> Non
     holders = [[int(member[2:]) - 1 for member in each["copies"]] for each in found["databases"].values()]
     forbidden = {each for members in holders for each in combinations(sorted(members), copies - left + 1)}
     world = of(found)
-    plan = world.plan(members_at_once="most", copies_left=left)
+    plan = world.plan(members_at_once="most", copies_left=left, canary=False)
     assert len(plan["waves"]) == fewest_of_many(16, 7, forbidden)
     world.at_once = 7
     night(world, plan, draw)
@@ -129,22 +129,22 @@ def test_of_a_load_balanced_set_somebody_serves_and_the_first_goes_alone() -> No
     world = of(plain(6, {"DB01": "1234"}))
     for name in ("ex1", "ex2"):
         world.hosts[name]["rotation"] = {"set": "owa", "method": "hook", "state": "in"}
-    waves = world.plan(members_at_once="most")["waves"]
+    waves = world.plan(members_at_once="most", canary=False)["waves"]
     assert len(waves) == 3
     assert ["ex1", "ex2"] not in waves
     for name in ("ex3", "ex4", "ex5", "ex6"):
         world.hosts[name]["rotation"] = {"set": "owa", "method": "hook", "state": "in"}
-    assert [len(wave) for wave in world.plan(members_at_once="most")["waves"]] == [2, 2, 2]
-    assert [len(wave) for wave in world.plan(members_at_once="most", canary=True)["waves"]] == [1, 1, 2, 2]
+    assert [len(wave) for wave in world.plan(members_at_once="most", canary=False)["waves"]] == [2, 2, 2]
+    assert [len(wave) for wave in world.plan(members_at_once="most")["waves"]] == [1, 1, 2, 2]
     assert [len(wave) for wave in world.plan()["waves"]] == [1] * 6
 
 
 def test_of_those_with_a_vote_no_more_go_than_the_majority_can_do_without() -> None:
     """An administrator has removed the votes of half of the members."""
     world = of(plain(8, {}))
-    assert max(map(len, world.plan(members_at_once="most")["waves"])) == 3
+    assert max(map(len, world.plan(members_at_once="most", canary=False)["waves"])) == 3
     world.hosts["ex1"]["without_vote"] = ["EX5", "EX6", "EX7", "EX8"]
-    waves = world.plan(members_at_once="most")["waves"]
+    waves = world.plan(members_at_once="most", canary=False)["waves"]
     assert [len({"ex1", "ex2", "ex3", "ex4"} & {*wave}) for wave in waves] == [1] * 4
 
 
@@ -155,7 +155,7 @@ def test_members_with_more_databases_than_they_may_have_take_none_back() -> None
     for member in found["members"].values():
         member["max_active"] = draw.choice([None, 1, 2, 3])
     world = of(found)
-    plan = world.plan(members_at_once="most")
+    plan = world.plan(members_at_once="most", canary=False)
     assert len(plan["waves"]) == 5
     world.at_once = 2
     night(world, plan, draw)

@@ -84,7 +84,7 @@ def test_no_further_server_begins_if_the_clock_is_set_back_in_the_window(tmp_pat
 def hook(folder, tasks):
     """Return a hook before the wave. The servers alternate after each task, so its length makes the other one wait."""
     file = write(folder, "hook.yml", [{"ansible.builtin.debug": {"msg": "watching"}} for _task in range(tasks)])
-    return {"mailops_exchange_hooks": {"before_wave": str(file)}, "mailops_exchange_canary": False}
+    return {"mailops_exchange_hooks": {"before_wave": str(file)}}
 
 
 def test_a_hook_before_a_wave_may_take_four_hours(tmp_path):
