@@ -26,6 +26,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.state_files import (
     ManualServices,
+    SavedBaseline,
     SavedHealth,
     SavedMailFailure,
     SavedRecovery,
@@ -45,6 +46,7 @@ _SPECIAL_FIELDS = {
     # Their writers save the entry only for a list that is not empty.
     (SavedMailFailure, "servers"): st.lists(NAMES, min_size=1, max_size=2),
     (ManualServices, "names"): st.lists(NAMES, min_size=1, max_size=2),
+    (SavedBaseline, "found"): st.dictionaries(NAMES, st.none() | st.dictionaries(NAMES, NAMES), min_size=1, max_size=2),
     # The type contains itself here.
     (SavedHealth, "idle"): st.just({}),
 }
@@ -67,7 +69,8 @@ def values_of(annotation: Any) -> st.SearchStrategy[Any]:
             name: _SPECIAL_FIELDS[annotation, name] if (annotation, name) in _SPECIAL_FIELDS else values_of(kind)
             for name, kind in get_type_hints(annotation).items()
         }
-        required = {name: fields.pop(name) for name in list(fields) if annotation.__total__ or name in _ALWAYS_WRITTEN}
+        required_names = annotation.__required_keys__ | _ALWAYS_WRITTEN
+        required = {name: fields.pop(name) for name in list(fields) if name in required_names}
         return st.fixed_dictionaries(required, optional=fields)
     simple = {str: NAMES, float: st.floats(1e9, 3e9), NoneType: st.none()}
     return simple[annotation] if annotation in simple else st.from_type(annotation)
