@@ -7,10 +7,12 @@ At the end of a run that is each of them. Before an outage it is the one that ha
 take over databases. So the number of checks grows with the number of servers, not with its square.
 """
 
+from collections.abc import Mapping
 from typing import Any, TypedDict
 
 from ..formats.host import HostFacts
 from ..rolling.data_format import Step, is_modern_turn
+from ..updates.versions import is_modern
 from ..wording.servers import same_server
 from .last_checks import is_accepted
 from .progress import FACTS, GATES, Hosts, unique
@@ -69,9 +71,15 @@ def has_baseline(hosts: Hosts, host: str) -> bool:
         return is_modern_turn(turn) and hosts.state(host).status == "updated"
     if turn and hosts.state(host).status == "updated" and is_modern_turn(turn):
         return True
+    return any(key in hosts.plan["updates"] for key in _earlier_baseline(hosts, host).get("updates", ()))
+
+
+def _earlier_baseline(hosts: Hosts, host: str) -> Mapping[str, Any]:
+    """Return the baseline of an earlier run's update. Its first check may only come at the start of this run."""
     facts: HostFacts = hosts.fact(host, FACTS)
-    kept = facts.get("baseline")
-    return kept is not None and any(key in hosts.plan["updates"] for key in kept["updates"])
+    unchecked = (facts.get("unwell") or {}).get("before") or {}
+    is_checked_at_start = unchecked.get("found") and "last" not in unchecked and host not in hosts.plan["turns"]
+    return unchecked if is_checked_at_start and is_modern(facts["exchange"]) else facts.get("baseline", {})
 
 
 def servers_to_check(hosts: Hosts) -> list[str]:
@@ -92,9 +100,9 @@ def _updated_before(hosts: Hosts, wave: int) -> list[str]:
     turns = hosts.plan["turns"]
     to_check = servers_to_check(hosts)
     earlier_waves = [host for earlier in hosts.plan["waves"][:wave] for host in earlier if host in to_check]
-    with_facts = [host for host in to_check if "baseline" in hosts.fact(host, FACTS)]
+    with_facts = [host for host in to_check if _earlier_baseline(hosts, host)]
     earlier_runs = [host for host in with_facts if host not in turns or not turns[host]["install"]]
-    earlier_runs.sort(key=lambda host: hosts.fact(host, FACTS)["baseline"]["at"])
+    earlier_runs.sort(key=lambda host: _earlier_baseline(hosts, host).get("at") or 0)
     return [host for host in unique(earlier_runs, earlier_waves) if host != hosts.name]
 
 

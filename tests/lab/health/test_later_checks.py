@@ -130,6 +130,20 @@ def test_the_rerun_after_a_kill_checks_the_servers_of_the_killed_run(single: Sta
     assert single.run(extra={"mailops_exchange_databases_failure": "continue"}).outcome == "done"
 
 
+def test_a_server_that_gets_its_first_check_in_the_rerun_is_checked_again(single: Stage) -> None:
+    single.on(
+        "installer_started", lambda host: host.name == "ex1" and single.break_service(host, "MSExchangeTransport")
+    )
+    assert blamed(single.run()) == {"ex1"}
+    single.repair()
+    at_installer(single, 2, lambda: dismount(single))
+    assert blamed(single.run()) == {"ex1"}
+
+    single.repair()
+    assert single.run().outcome == "done"
+    assert with_state_file(single) == []
+
+
 def test_pages_that_fail_on_the_first_member_keep_the_update_from_the_third(tmp_path: Path) -> None:
     with dag_of(tmp_path, THREE) as stage:
         at_installer(stage, 2, lambda: break_pages(stage, stage.installations[0]))
