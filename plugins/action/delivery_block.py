@@ -80,7 +80,7 @@ def _block(
     activation_block.set_policy(shell, member, BLOCKED)
     text = (
         "It cannot deliver mail to its databases, so it is blocked for activation, and none can fail over to it. Repair"
-        " the delivery, then rerun: the rerun tests it with one database, and unblocks it."
+        " the delivery. The next run tests it with one database, and unblocks it."
     )
     steps = _steps(host, dag, moves, "move_database", f"{host} cannot deliver mail to its databases.")
     return {"changed": True, "moves": steps, "msg": f"{host} is blocked for activation.", "due": [task_for(host, text)]}

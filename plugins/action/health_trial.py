@@ -8,7 +8,8 @@ from typing import Any
 from ..plugin_utils.actions.base.action import Session
 from ..plugin_utils.actions.base.health_action import HealthAction
 from ..plugin_utils.actions.base.update_action import UpdateAction
-from ..plugin_utils.exchange.servers.server_health import ASPECTS
+from ..plugin_utils.exchange.servers import health_pages
+from ..plugin_utils.exchange.servers.server_health import ASPECTS, WEB
 from ..plugin_utils.exchange.servers.service_health import SERVICES
 from ..plugin_utils.formats.host import read_host_facts
 from ..plugin_utils.formats.results import Result
@@ -39,4 +40,7 @@ class ActionModule(UpdateAction, HealthAction):
         with self.health_check(session, options) as check:
             check.read_status(stops, since=session.host_time())
         unreadable = {aspect: check.unknown.get(aspect, "") for aspect in stops}
+        if unreadable.get(WEB) and health_pages.certificate(check.address, check.port):
+            # The port is open. A server closes the connection for each page whose component is inactive.
+            unreadable[WEB] = ""
         return {"unreadable": unreadable, "msg": f"The health checks of {session.host} were tried."}

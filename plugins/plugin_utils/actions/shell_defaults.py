@@ -33,7 +33,9 @@ def shell_defaults(
     if "servers" in arguments or action not in _ORGANIZATION_ACTIONS + _SERVER_ACTIONS:
         return {}
     role = variables.get("role_name") if variables.get("ansible_collection_name") == "mailops.exchange" else None
-    role_variables = [f"{role}_shell"] if role in ("preflight", "exchange_maintenance") else []
+    # The trial asks each server as its later health checks will, and not through the one that speaks for all.
+    has_own_shell = role in ("preflight", "exchange_maintenance") and action != "health_trial"
+    role_variables = [f"{role}_shell"] if has_own_shell else []
     name = next(
         (
             candidate

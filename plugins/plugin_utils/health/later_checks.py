@@ -65,7 +65,7 @@ def check_again(checkup: HealthCheck, stops: Collection[str], timeout: float, *,
     if checkup.shell and shows_offline(session.registry_keys([OFFLINE_KEY])[0]):
         raise Refused(
             f"{session.host} has been put into maintenance mode since its update, so its health cannot be checked",
-            remedy="Find out who is working on it, and rerun when it is back in service",
+            remedy="Find out who is working on it, and wait until it is back in service",
         )
 
     kept = saved

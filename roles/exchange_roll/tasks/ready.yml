@@ -6,11 +6,6 @@
 # Tells whether an update could start now, without changing anything. The playbook `ready` runs this after the preflight
 # checks, whose results are in preflight_judged. The last task answers even if planning fails.
 
-- name: Note which servers have the Exchange Management Shell
-  ansible.builtin.set_fact:
-    exchange_roll_shell_servers: "{{ exchange_roll_survey.shells }}"
-  run_once: true
-
 # No message is sent.
 - name: Check whether the servers would get their test messages
   mailops.exchange.mail_test:

@@ -7,7 +7,9 @@
   loop: [early_return.yml, look.yml]
   loop_control:
     loop_var: preflight_file
-  when: exchange_roll_asks and exchange_roll_survey.to_return | length > 0
+  when:
+    - exchange_roll_asks
+    - exchange_roll_survey.to_return | length > 0 # This reads the facts of all servers.
 
 - name: Run the preflight checks
   ansible.builtin.import_tasks: judge.yml

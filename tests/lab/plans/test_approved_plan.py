@@ -51,7 +51,7 @@ def times(run: Ended, group: str, *words: str) -> list[str]:
 def test_a_complete_group_does_not_wait_for_the_slowest(
     tmp_path: Path, estate: dict[str, Any], small: str, large: str, home: tuple[str, ...]
 ) -> None:
-    with bench(complete(estate), tmp_path) as lab:
+    with bench(complete(estate), tmp_path, extra={"mailops_exchange_canary": False}) as lab:
         planned = lab.run(check=True)
         run = lab.run()
         assert run.outcome == "done", run.record["problems"]
