@@ -77,7 +77,8 @@ def has_baseline(hosts: Hosts, host: str) -> bool:
 def _earlier_baseline(hosts: Hosts, host: str) -> Mapping[str, Any]:
     """Return the baseline of an earlier run's update. Its first check may only come at the start of this run."""
     facts: HostFacts = hosts.fact(host, FACTS)
-    unchecked = (facts.get("unwell") or {}).get("before") or {}
+    unrecovered = hosts.fact(host, FACTS).get("unwell") or {}
+    unchecked = unrecovered.get("before") or {}
     is_checked_at_start = unchecked.get("found") and "last" not in unchecked and host not in hosts.plan["turns"]
     return unchecked if is_checked_at_start and is_modern(facts["exchange"]) else facts.get("baseline", {})
 
