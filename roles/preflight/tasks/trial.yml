@@ -39,6 +39,9 @@
   mailops.exchange.health_trial:
     updates: "{{ preflight_updates }}"
     found: "{{ exchange_roll_facts }}"
+    # Their defaults would read the facts of all servers again, for each server.
+    servers: "{{ omit if exchange_roll_shell_servers else [] }}"
+    cmdlets: "{{ mailops_exchange_cmdlets | default(none) | mailops.exchange.setting('cmdlets') }}"
   register: preflight_health_trial
   ignore_errors: true # The preflight checks report it.
   ignore_unreachable: true

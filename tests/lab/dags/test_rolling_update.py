@@ -42,6 +42,8 @@ def test_one_member_is_restarted_while_the_others_serve(tmp_path: Path, member: 
         assert after == before
 
 
+TOGETHER = {"mailops_exchange_canary": False}
+"""Both DAGs begin in the first wave."""
 TWO_GROUPS: dict[str, Any] = {
     **ESTATE,
     "hosts": {name: {"product": "se"} for name in ("ex1", "ex2", "ex3", "ex4")},
@@ -54,7 +56,7 @@ TWO_GROUPS: dict[str, Any] = {
 
 def test_after_a_broken_installer_the_member_serves_and_the_next_run_completes_all_groups(tmp_path: Path) -> None:
     broken = {"host": "ex4", "on": "install", "do": "services_disabled", "code": 1603, "times": 1}
-    with bench(complete(TWO_GROUPS), tmp_path, faults=[broken]) as lab:
+    with bench(complete(TWO_GROUPS), tmp_path, faults=[broken], extra=TOGETHER) as lab:
         run = lab.run()
         assert run.outcome == "stopped"
         assert "1603" in problems(run)
@@ -81,7 +83,7 @@ def test_databases_of_a_finished_dag_fail_back_although_another_dag_has_stopped(
         "dags": {**TWO_GROUPS["dags"], "DAG1": larger},
     }
     stays = {"dag": "DAG1", "on": "move DB01", "do": "suppressed", "times": 1}
-    with bench(complete(written), tmp_path, faults=[stays]) as lab:
+    with bench(complete(written), tmp_path, faults=[stays], extra=TOGETHER) as lab:
         run = lab.run()
         assert run.outcome == "stopped", problems(run)
         assert "DB01 was not switched over" in problems(run), problems(run)
