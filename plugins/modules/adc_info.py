@@ -76,6 +76,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.COMMAND
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -150,13 +152,7 @@ due:
   sample:
     - "mbx1: Active Directory Connector 6.5.7226.0 was left as it is."
 exit_code:
-  description: Exit code of the command that failed.
-  returned: when a command fails
-  type: int
   sample: 1051
 output:
-  description: Output of the failed command.
-  returned: when a command fails
-  type: str
   sample: "[SC] ControlService FAILED 1051:"
 """

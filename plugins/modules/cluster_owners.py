@@ -67,6 +67,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.COMMAND
+  - mailops.exchange.results.PROGRESS
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -95,21 +98,7 @@ events:
   type: list
   elements: dict
   sample: []
-exit_code:
-  description: Exit code of the command that failed.
-  returned: when a command fails
-  type: int
-  sample: 5015
-output:
-  description: Output of the failed command.
-  returned: when a command fails
-  type: str
-  sample: System error 5015 has occurred.
 progress:
-  description: Progress messages up to the failure.
-  returned: on failure, if a change had already started
-  type: list
-  elements: str
   sample:
     - "waiting for the possible owners of Exchange System Attendant (EVS1) to change: 30 s of at most 5 min"
 step:

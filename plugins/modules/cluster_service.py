@@ -94,6 +94,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.COMMAND
+  - mailops.exchange.results.PROGRESS
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -133,23 +136,6 @@ events:
     - virtual_server: EVS1
       event: offline
       at: 1795381462.5
-exit_code:
-  description: Exit code of the command that failed.
-  returned: when a command fails
-  type: int
-  sample: 5015
-output:
-  description: Output of the failed command.
-  returned: when a command fails
-  type: str
-  sample: System error 5015 has occurred.
-progress:
-  description: Progress messages up to the failure.
-  returned: on failure, if a change had already started
-  type: list
-  elements: str
-  sample:
-    - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
   returned: when O(step) is specified

@@ -130,6 +130,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.call
+  - mailops.exchange.results.PROGRESS
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -163,58 +166,11 @@ problems:
   elements: dict
   sample: []
 call:
-  description: The call for an operator, or null if none is needed.
-  returned: with O(call=only)
-  type: dict
-  contains:
-    computer:
-      description: Computer name of the server where the operator is needed.
-      type: str
-      returned: always
-    task:
-      description: What the operator has to do, as an infinitive phrase.
-      type: str
-      returned: always
-    away:
-      description: What is unavailable to users in the meantime. Empty if users are not affected.
-      type: str
-      returned: always
-    steps:
-      description: The steps that the operator has to perform.
-      type: list
-      elements: str
-      returned: always
-    trouble:
-      description: What to do if something goes wrong.
-      type: list
-      elements: str
-      returned: always
-    given:
-      description: Paths and other values, by name.
-      type: dict
-      returned: always
-    until:
-      description: When the wait ends.
-      type: str
-      returned: always
-    text:
-      description: The full text of the call, line by line, as shown on the terminal.
-      type: list
-      elements: str
-      returned: always
-    file:
-      description: The file on the host that contains the call.
-      type: str
-      returned: always
   sample:
     computer: ex1
     task: prepare Active Directory for Exchange 2019 CU15
     away: This takes no server out of service. None is updated until this is done.
 progress:
-  description: Progress messages up to the failure.
-  returned: on failure, if a change had already started
-  type: list
-  elements: str
   sample:
     - "waiting for service SNMP to stop: 30 s of at most 5 min"
 step:

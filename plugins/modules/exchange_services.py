@@ -74,6 +74,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.COMMAND
+  - mailops.exchange.results.PROGRESS
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -94,20 +97,10 @@ after:
     services:
       MSExchangeSA: stopped
 exit_code:
-  description: Exit code of the command that failed.
-  returned: when a command fails
-  type: int
   sample: 0
 output:
-  description: Output of the failed command.
-  returned: when a command fails
-  type: str
   sample: Access is denied.
 progress:
-  description: Progress messages up to the failure.
-  returned: on failure, if a change had already started
-  type: list
-  elements: str
   sample:
     - "waiting for service MSExchangeDS to stop: 30 s of at most 30 min"
 step:

@@ -123,6 +123,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.COMMAND
+  - mailops.exchange.results.PROGRESS
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -144,20 +147,10 @@ after:
     services:
       SNMP: stopped
 exit_code:
-  description: Exit code of the command that failed.
-  returned: when a command fails
-  type: int
   sample: 1051
 output:
-  description: Output of the failed command.
-  returned: when a command fails
-  type: str
   sample: "[SC] ControlService FAILED 1051:"
 progress:
-  description: Progress messages up to the failure.
-  returned: on failure, if a change had already started
-  type: list
-  elements: str
   sample:
     - "waiting for service SNMP to stop: 30 s of at most 5 min"
 step:

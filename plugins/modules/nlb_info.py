@@ -64,6 +64,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.COMMAND
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -133,14 +135,4 @@ balancing:
       - address: 10.20.1.10
         starts_with_windows: true
     held: false
-exit_code:
-  description: Exit code of the command that failed.
-  returned: when a command fails
-  type: int
-  sample: 5015
-output:
-  description: Output of the failed command.
-  returned: when a command fails
-  type: str
-  sample: System error 5015 has occurred.
 """

@@ -93,6 +93,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.COMMAND
+  - mailops.exchange.results.PROGRESS
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -120,23 +123,6 @@ seconds:
   returned: when Network Load Balancing was read
   type: int
   sample: 185
-exit_code:
-  description: Exit code of the command that failed.
-  returned: when a command fails
-  type: int
-  sample: 5015
-output:
-  description: Output of the failed command.
-  returned: when a command fails
-  type: str
-  sample: System error 5015 has occurred.
-progress:
-  description: Progress messages up to the failure.
-  returned: on failure, if a change had already started
-  type: list
-  elements: str
-  sample:
-    - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
   returned: when O(step) is specified

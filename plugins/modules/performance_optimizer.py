@@ -196,6 +196,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.COMMAND
+  - mailops.exchange.results.PROGRESS
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -259,15 +262,8 @@ exit_code:
   type: int
   sample: 0
 output:
-  description: Output of the failed command.
-  returned: when a command fails
-  type: str
   sample: Access is denied.
 progress:
-  description: Progress messages up to the failure.
-  returned: on failure, if a change had already started
-  type: list
-  elements: str
   sample:
     - "waiting for service MSExchangeDS to stop: 30 s of at most 30 min"
 step:

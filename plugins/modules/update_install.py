@@ -292,6 +292,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.call
+  - mailops.exchange.results.PROGRESS
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -343,53 +346,7 @@ proof:
     sha256: 5f4dcc3b5aa765d61d8327deb882cf992b95990a9151374abd8ff8c5a7a0fe08
     stamp: 184549376 1027587600.0
 call:
-  description: The prompt for an operator, or null if none is needed.
   returned: with O(call=only), or with O(pages=true) if the server does not respond
-  type: dict
-  contains:
-    computer:
-      description: Computer name of the server where the operator is needed.
-      type: str
-      returned: always
-    task:
-      description: What the operator has to do, as an infinitive phrase.
-      type: str
-      returned: always
-    away:
-      description: What is unavailable to users in the meantime. Empty if users are not affected.
-      type: str
-      returned: always
-    steps:
-      description: The steps that the operator has to perform.
-      type: list
-      elements: str
-      returned: always
-    trouble:
-      description: What to do if something goes wrong.
-      type: list
-      elements: str
-      returned: always
-    given:
-      description: Paths and other values, by name.
-      type: dict
-      returned: always
-    until:
-      description: When the wait ends.
-      type: str
-      returned: always
-    text:
-      description: The full text of the prompt, line by line, as shown on the terminal.
-      type: list
-      elements: str
-      returned: always
-    file:
-      description: The file on the host that contains the prompt.
-      type: str
-      returned: always
-  sample:
-    computer: N2
-    task: upgrade the virtual server EVS1
-    away: Mail on EVS1 is unavailable until this is done.
 exit_code:
   description:
     - Exit code of Setup, or null if an operator ran it or the update was already installed. If a command failed, this
@@ -575,13 +532,6 @@ output:
   returned: when a command fails
   type: str
   sample: "ERROR: The parameter is incorrect."
-progress:
-  description: Progress messages up to the failure.
-  returned: on failure, if a change had already started
-  type: list
-  elements: str
-  sample:
-    - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
   returned: when O(step) is specified
