@@ -22,6 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base impo
 from ansible_collections.mailops.exchange.tests.lab.own_play.examples import WHERE, documentation, examples
 from ansible_collections.mailops.exchange.tests.lab.own_play.stage import OURS, Outcome, Stage
 from ansible_collections.mailops.exchange.tests.lab.own_play.variations import SPELLINGS, Variation, variations
+from ansible_collections.mailops.exchange.tests.support.data.module_pages import documented_results
 
 TASKS = {
     f"{module}-{number}-{position}": (module, number, position)
@@ -175,7 +176,7 @@ def result_faults(module: str, outcome: Outcome, *, is_rerun: bool = False) -> I
     if result["failed"] or result.get("unreachable"):
         return
     own = {key: value for key, value in result.items() if key not in COMMON_RESULTS}
-    yield from dict.fromkeys(undocumented(own, yaml.load(documentation(module).RETURN, yaml.CSafeLoader)))
+    yield from dict.fromkeys(undocumented(own, documented_results(module)))
     diff = result.get("diff", {})
     only_awaits_restart = result.get("restart_required") and is_rerun
     if (
