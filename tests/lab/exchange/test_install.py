@@ -22,10 +22,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.logs import new_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart import restart_and_wait
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.operations import (
-    move_group,
-    stop_cluster_service,
-)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.operations import move_group
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.service import stop_cluster_service
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 pytestmark = pytest.mark.ci

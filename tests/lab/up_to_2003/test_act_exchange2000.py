@@ -21,9 +21,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.operations import (
     bring_online,
     move_group,
-    stop_cluster_service,
     take_offline,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.service import stop_cluster_service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.virtual_server import (
     upgrade,
