@@ -20,8 +20,6 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-import yaml
-
 from ansible_collections.mailops.exchange.lab.estate.loader import EstateError, complete, load_estate
 from ansible_collections.mailops.exchange.lab.powershell.shells import Shells
 from ansible_collections.mailops.exchange.lab.protocols.winrm import HttpConnection
@@ -143,18 +141,6 @@ def run(arguments: Sequence[str], folder: Path, environment: Mapping[str, str]) 
     return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
 
-def write_nothing(folder: Path, tasks: int) -> str:
-    """Write a playbook with so many tasks that do nothing on each server, and return its name."""
-    play = {
-        "hosts": "exchange_servers",
-        "gather_facts": False,
-        "vars": {"ansible_connection": "local"},
-        "tasks": [{"ansible.builtin.debug": {"msg": ""}} for unused in range(tasks)],
-    }
-    (folder / "nothing.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
-    return "nothing.yml"
-
-
 def prepare(lab: Lab, folder: Path) -> tuple[list[str], Mapping[str, str]]:
     """Write a user's files for a run against the lab, and return the arguments and environment of ansible-playbook."""
     write_files(lab, folder)
@@ -184,15 +170,13 @@ def measure(estate: dict[str, Any], folder: Path, extra: Sequence[str]) -> tuple
         raise SystemExit(f"FAILED: expected an update of all servers, with Exchange 2013 or later; {problem}.")
 
     tasks = (folder / ATTENDANCE).read_text(encoding="utf-8").count(" begin ")
-    floor = run([write_nothing(folder, round(tasks / len(hosts))), *arguments], folder, environment)
     around = seconds_of_work(steps) - own.seconds
     totals = {"around": around, "tasks": tasks, "sessions": len(sessions), "round_trips": len(requests)}
     seconds = round(max(seconds_beyond(host, steps, lab.world.journal.entries) for host in hosts))
     hours = between(steps[0]["started"], max(step["ended"] for step in steps)) / 3600
     return {"seconds": seconds} | {name: round(total / len(hosts), 1) for name, total in totals.items()}, [
         f"{len(hosts)} servers were updated in {hours:.1f} simulated hours.",
-        f"Processor time: {processor:.0f} s, or {processor / len(hosts):.1f} s for a server.",
-        f"That is {processor / floor:.1f} times the time of as many tasks that do nothing.",
+        f"{processor / len(hosts):.1f} processor seconds per server. Compare them only with a run at the same time.",
     ]
 
 
