@@ -42,6 +42,13 @@ def parse_time(written: Any) -> float:
         raise AnsibleFilterError(f"{written} is not a valid time: {error}. Write it as {dates.FORM}.") from None
 
 
+def window_closed(run: Mapping[str, Any], now: float, check_mode: bool) -> bool:
+    """Return whether the operator has answered "no", or the maintenance window has ended. Check mode has no window."""
+    if run["declined"]:
+        return True
+    return bool(run["stop_after"]) and not check_mode and now >= parse_time(run["stop_after"])
+
+
 def resolve_window(start: Any, stop: Any = None, length: bool = False, replaced_start: str = "") -> dict[str, str]:
     """Return the current or next maintenance window as two dates with their times. A missing end is an empty text.
 
@@ -86,5 +93,6 @@ FILTERS: dict[str, Callable[..., object]] = {
     "parse_time": parse_time,
     "setting": setting,
     "window": resolve_window,
+    "window_closed": window_closed,
     "with_stated": with_stated,
 }

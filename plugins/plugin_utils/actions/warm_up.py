@@ -69,7 +69,7 @@ def _load_common_parts() -> None:
     test_loader.get("failed")
     lookup_loader.get("ansible.builtin.vars", class_only=True)
     shell_loader.get("ansible.builtin.sh", class_only=True)
-    for encoding in ("ascii", "cp437", "utf-16-le"):
+    for encoding in ("ascii", "cp437", "utf-16-be", "utf-16-le"):
         codecs.lookup(encoding)
     # The first cipher of a process builds a table of all ciphers, and each NTLM logon needs one.
     with suppress(ImportError):  # The sanity test `import` hides this library.

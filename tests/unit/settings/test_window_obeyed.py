@@ -12,13 +12,18 @@ from pathlib import Path
 from unittest.mock import patch
 from zoneinfo import ZoneInfo
 
+import pytest
 import yaml
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from jinja2.nativetypes import NativeEnvironment
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.mailops.exchange.plugins.filter.__internal.settings import parse_time, resolve_window
+from ansible_collections.mailops.exchange.plugins.filter.__internal.settings import (
+    parse_time,
+    resolve_window,
+    window_closed,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.window_fit import describe_window
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import window
 from ansible_collections.mailops.exchange.tests.support.data.time_zones import (
@@ -31,6 +36,7 @@ from ansible_collections.mailops.exchange.tests.support.data.time_zones import (
 ROLE = yaml.safe_load((Path(__file__).parents[3] / "roles/exchange_roll/vars/main.yml").read_text(encoding="utf-8"))
 JINJA = NativeEnvironment()
 JINJA.filters["mailops.exchange.parse_time"] = parse_time
+JINJA.filters["mailops.exchange.window_closed"] = window_closed
 WAIT, CLOSED = (JINJA.from_string(ROLE[f"exchange_roll_{name}"]) for name in ("wait", "window_closed"))
 PRINTED = re.compile(r"(\S+ [0-9:]+)([+-]\d\d:\d\d)?(?: (\S+))?")
 
@@ -54,8 +60,23 @@ WEDNESDAY = datetime(2026, 11, 11, tzinfo=UTC).timestamp()
 def is_open(run, seconds):
     """Return whether the run starts a server's update at that time."""
     at = datetime.fromtimestamp(seconds, UTC)
-    variables = {"exchange_roll_run": run, "exchange_roll_check_mode": False, "now": lambda: at}
+    variables = {"exchange_roll_run": run | {"declined": ""}, "exchange_roll_check_mode": False, "now": lambda: at}
     return not WAIT.render(variables) and not CLOSED.render(variables)
+
+
+@pytest.mark.parametrize(
+    ("declined", "stop_after", "check_mode", "closed"),
+    [
+        ("", "", False, False),
+        ("", "2026-11-11 00:01 UTC", False, False),
+        ("", "2026-11-11 00:00 UTC", False, True),
+        ("", "2026-11-11 00:00 UTC", True, False),
+        ("The answer was no.", "", False, True),
+        ("The answer was no.", "2026-11-11 00:01 UTC", True, True),
+    ],
+)
+def test_a_no_or_its_end_closes_the_window(declined: str, stop_after: str, check_mode: bool, closed: bool) -> None:
+    assert window_closed({"declined": declined, "stop_after": stop_after}, WEDNESDAY, check_mode) is closed
 
 
 def read_back(text):
