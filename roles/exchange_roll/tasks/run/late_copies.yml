@@ -5,7 +5,7 @@
 # Internal task file.
 # Copies the update packages to a server whose copy was deferred. A rerun first finishes the servers that were left out
 # of service, so that their users do not wait while packages are copied to the other servers.
-# The playbook apply runs this file between two waves. main.yml includes it for a server that needs its packages sooner.
+# The playbook apply runs this file between two waves. run/deferred.yml includes it for a server that needs them sooner.
 
 - name: Make the deferred copy of the packages, if this server will still be updated
   # A server is postponed if the maintenance window has ended before its update has begun.

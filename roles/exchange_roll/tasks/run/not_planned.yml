@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Refuses a call of the role that no plan has preceded. main.yml includes this file.
+# Refuses a call of the role that no plan has preceded. run/deferred.yml includes this file.
 
 - name: Stop if there is no plan
   ansible.builtin.fail:

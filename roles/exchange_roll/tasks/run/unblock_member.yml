@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Tests a DAG member that could not deliver mail to its databases, with one of them. If it fails again, mail.yml blocks
-# it again. update_server.yml and the role exchange_recovery include this file.
+# it again. run/before_mail_test.yml and the role exchange_recovery include this file.
 
 - name: Test the member with a database of its own, if a mail failure stops the run
   when: exchange_roll_tests_mail and exchange_roll_mail_failure == 'stop'

@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Asks at the terminal whether the remaining servers may be updated, after a rerun has finished those that were out of
-# service. main.yml includes this file on each server of the first wave that needs the answer.
+# service. run/deferred.yml includes this file on each server of the first wave that needs the answer.
 
 - name: Ask before another server is taken out of service
   mailops.exchange.start_question:
