@@ -10,7 +10,6 @@ from typing import NotRequired, TypedDict
 from ..cmdlets.shell import ExchangeShell
 from ..exchange.catalogue.known_services import exchange_services
 from ..exchange.catalogue.modern_exchange import (
-    MAIL,
     ON_DEMAND_SERVICES,
     REPLICATION_SERVICE,
     ROLE_KEYS,
@@ -34,11 +33,11 @@ from ..hosts.errors import HostError, Unreachable, Unreadable
 from ..hosts.models import Service
 from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
-from ..updates.service_table import STORE
+from ..updates.service_table import FRONT_END_TRANSPORT, MAIL_SERVICES, STORE, TRANSPORT
 from ..wording.names import ByName, is_among
 from .host import read_rotation
 
-WITHOUT_STORE = ("MSExchangeTransport", "MSExchangeFrontEndTransport")
+WITHOUT_STORE = (TRANSPORT, FRONT_END_TRANSPORT)
 """Services that show whether a server without databases is in service: Edge Transport and Client Access since 2013."""
 
 
@@ -94,7 +93,7 @@ def read_host_status(
         elif status["exchange"] and has_modern_exchange(session):
             service_status = maintenance_status.read(session, shell, computer_name(session))
             status["problem"] = service_status.pop("problem")
-            missing = [name for name in status["stopped"] if is_among(name, MAIL)]
+            missing = [name for name in status["stopped"] if is_among(name, MAIL_SERVICES)]
             status["today"] = {**service_status, "missing": missing}
         elif session.is_legacy and (stores := _read_failed_stores(session)):
             status["failed_stores"] = stores
@@ -165,7 +164,7 @@ def _read_services(session: Session) -> dict[str, Service]:
     except Unreadable as error:
         if "fault" not in error.details:
             raise
-        return session.services([CLUSTER_SERVICE, *{*exchange_services(), *MAIL, REPLICATION_SERVICE}])
+        return session.services([CLUSTER_SERVICE, *{*exchange_services(), *MAIL_SERVICES, REPLICATION_SERVICE}])
 
 
 def has_modern_exchange(session: Session) -> bool:

@@ -33,8 +33,7 @@ from ..formats.state_files import LastCheck, SavedBaseline, SavedHealth
 from ..formats.states import PoolState, StartType
 from ..rolling.data_format import Step
 from ..updates.service_rules import ServerServices
-from ..updates.service_table import WEB_SERVICE
-from ..updates.serving import MAIL_SERVICES
+from ..updates.service_table import MAIL_SERVICES, WEB_SERVICE
 from ..updates.store_rules import ListedStores, name_in_log
 from ..updates.versions import build_numbers
 from ..wording.names import is_among

@@ -25,13 +25,10 @@ from ..hosts.computer import computer_name
 from ..hosts.errors import HostError
 from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
+from ..updates.service_table import DIRECTORY_55, FRONT_END_TRANSPORT, STORE, TRANSPORT
 from ..wording.servers import short
 
 _INTERNET_MAIL = "MSExchangeIMC"
-_DIRECTORY_55 = "MSExchangeDS"
-_TRANSPORT = "MSExchangeTransport"
-_FRONT_END = "MSExchangeFrontEndTransport"
-_STORE = "MSExchangeIS"
 _INTERNET_MAIL_KEY = rf"HKLM\SYSTEM\CurrentControlSet\Services\{_INTERNET_MAIL}\Parameters"
 _QUEUE = r"Mailroot\vsi 1\Queue"
 _PICKUP = r"TransportRoles\Pickup"
@@ -95,14 +92,14 @@ def read_mail_servers(
     """
     answers = session.ask(
         values=[modern_exchange.SETUP_KEY, SETUP_KEY, _INTERNET_MAIL_KEY],
-        services=[_TRANSPORT, _FRONT_END, _STORE, CLUSTER_SERVICE, _INTERNET_MAIL, _DIRECTORY_55],
+        services=[TRANSPORT, FRONT_END_TRANSPORT, STORE, CLUSTER_SERVICE, _INTERNET_MAIL, DIRECTORY_55],
     )
     cluster = answers.services.get(CLUSTER_SERVICE)
     is_node = cluster is not None and cluster.start_type != "disabled"
     if folder := modern_exchange.installation_folder(answers.registry.key(modern_exchange.SETUP_KEY)):
         return [_modern_server(session.host, address, folder, answers.services, in_dag=is_node)]
 
-    is_exchange_55 = _DIRECTORY_55 in answers.services
+    is_exchange_55 = DIRECTORY_55 in answers.services
     root = answers.registry.key(_INTERNET_MAIL_KEY).value("RootDir")
 
     def describe(name: str, address: str, network_name: str, usual_queues: Sequence[str] = ()) -> MailServer:
@@ -145,17 +142,17 @@ def _system_attendant(
 
 
 def _modern_server(name: str, address: str, folder: str, services: Collection[str], *, in_dag: bool) -> MailServer:
-    has_queue = _TRANSPORT in services
+    has_queue = TRANSPORT in services
     return MailServer(
         name,
         address,
         pickup=rf"{folder}\{_PICKUP}" if has_queue else "",
         why_no_mailbox="no Mailbox server can be asked for a health mailbox",
         has_tracking_logs=True,
-        has_no_database=_STORE not in services,
-        is_edge=has_queue and _STORE not in services,
+        has_no_database=STORE not in services,
+        is_edge=has_queue and STORE not in services,
         in_dag=in_dag,
-        port_may_bypass=has_queue and _FRONT_END in services,
+        port_may_bypass=has_queue and FRONT_END_TRANSPORT in services,
     )
 
 

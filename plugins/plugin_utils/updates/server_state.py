@@ -12,6 +12,7 @@ from ..wording.advice import Command, advise
 from ..wording.names import ByName, is_among
 from ..wording.servers import Server, same_server, short
 from .saved_progress import SETUP_AT_WORK, is_held_out, is_in_maintenance, policy_before_block, saved_progress
+from .service_table import TRANSPORT
 from .serving import find_service_faults
 from .versions import is_modern
 
@@ -144,7 +145,7 @@ def _edge_takes_mail_again(facts: HostFacts) -> bool:
     exchange = facts.get("exchange")
     if not exchange or exchange["role"] != "edge" or not saved_progress(facts).refuses_mail:
         return False
-    transport_runs = ByName(exchange["services"]).get("MSExchangeTransport", {}).get("state") == "running"
+    transport_runs = ByName(exchange["services"]).get(TRANSPORT, {}).get("state") == "running"
     return transport_runs and not find_service_faults(facts) and not is_held_out(facts["rotation"] or {})
 
 

@@ -12,10 +12,16 @@ from dataclasses import dataclass
 from ..formats.host import CLUSTER_SERVICE, ServiceFacts
 from ..formats.states import STARTED_STATES, StartType
 from ..wording.names import ByName, is_among
-from .service_table import WEB_SERVICE, Trait, services_with
-from .serving import MAIL_SERVICES, MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_AND_2003
+from .service_table import (
+    DIRECTORY_55,
+    MAIL_SERVICES,
+    MAIL_SERVICES_IN_5_5,
+    MAIL_SERVICES_IN_2000_AND_2003,
+    WEB_SERVICE,
+    Trait,
+    services_with,
+)
 
-_DIRECTORY_OF_5_5 = "MSExchangeDS"
 _MAIL_PROTOCOLS = ("POP3Svc", "IMAP4Svc")
 _CONNECTORS = ("MSExchangeCoCo", "MSExchangeGWRtr", "MSExchangeCCMC", "LME-GWISE", "LME-NOTES")
 _STARTED_BY_CLUSTER = (*MAIL_SERVICES_IN_5_5, "MSExchangeES", "MSExchangeKMS", *_CONNECTORS)
@@ -110,7 +116,7 @@ class ServerServices:
     def _mail_services(self) -> tuple[str, ...]:
         if self.modern:
             return MAIL_SERVICES
-        is_5_5 = is_among(_DIRECTORY_OF_5_5, self.services)
+        is_5_5 = is_among(DIRECTORY_55, self.services)
         names = MAIL_SERVICES_IN_5_5 if is_5_5 else MAIL_SERVICES_IN_2000_AND_2003
         if self.is_node:
             return tuple(name for name in names if name not in _STARTED_BY_CLUSTER)

@@ -15,6 +15,8 @@ STORE = "MSExchangeIS"
 TRANSPORT = "MSExchangeTransport"
 FRONT_END_TRANSPORT = "MSExchangeFrontEndTransport"
 WEB_SERVICE = "W3SVC"
+DIRECTORY_55 = "MSExchangeDS"
+"""Only Exchange 5.5 runs it."""
 
 
 class Trait(Flag):
@@ -53,7 +55,7 @@ class Trait(Flag):
 # The services of mail are in the order in which they start.
 _TRAITS = {
     "MSExchangeSA": Trait.MAIL_IN_5_5 | Trait.MAIL_IN_2003 | Trait.NEEDED_IN_2003,
-    "MSExchangeDS": Trait.MAIL_IN_5_5,
+    DIRECTORY_55: Trait.MAIL_IN_5_5,
     "MSExchangeADTopology": Trait.AUTOMATIC | Trait.MAIL | Trait.NEVER_DISABLED | Trait.MAILBOX | Trait.CLIENT_ACCESS,
     "MSExchangeServiceHost": Trait.AUTOMATIC | Trait.NEVER_DISABLED | Trait.MAILBOX | Trait.CLIENT_ACCESS | Trait.EDGE,
     TRANSPORT: Trait.AUTOMATIC | Trait.MAIL | Trait.NEVER_DISABLED | Trait.MAILBOX | Trait.EDGE,
@@ -119,3 +121,8 @@ _TRAITS = {
 def services_with(traits: Trait) -> tuple[str, ...]:
     """Return the services that have any of these traits. A server has only some of them."""
     return tuple(name for name, own_traits in _TRAITS.items() if own_traits & traits)
+
+
+MAIL_SERVICES = services_with(Trait.MAIL)
+MAIL_SERVICES_IN_5_5 = services_with(Trait.MAIL_IN_5_5)
+MAIL_SERVICES_IN_2000_AND_2003 = services_with(Trait.MAIL_IN_2003)

@@ -18,12 +18,16 @@ from ..wording.commands import windows_name
 from ..wording.names import ByName, is_among
 from .procedures import SYSTEMS_WITHOUT_SC
 from .saved_progress import is_in_maintenance
-from .service_table import STORE, Trait, services_with
+from .service_table import (
+    MAIL_SERVICES,
+    MAIL_SERVICES_IN_5_5,
+    MAIL_SERVICES_IN_2000_AND_2003,
+    STORE,
+    Trait,
+    services_with,
+)
 from .versions import is_modern
 
-MAIL_SERVICES = services_with(Trait.MAIL)
-MAIL_SERVICES_IN_5_5 = services_with(Trait.MAIL_IN_5_5)
-MAIL_SERVICES_IN_2000_AND_2003 = services_with(Trait.MAIL_IN_2003)
 _TRAIT_OF_ROLE = {"mailbox": Trait.MAILBOX, "client_access": Trait.CLIENT_ACCESS, "edge": Trait.EDGE}
 
 

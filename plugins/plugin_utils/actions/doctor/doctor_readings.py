@@ -16,7 +16,6 @@ from ...exchange.catalogue.modern_exchange import EDGE, MAILBOX, TOOLS
 from ...exchange.directory.forest import Forest
 from ...exchange.maintenance import dags, edge
 from ...exchange.maintenance.components import Components
-from ...exchange.maintenance.draining import SERVICE as TRANSPORT_SERVICE
 from ...exchange.maintenance.running_installers import read_installer
 from ...exchange.servers import event_errors, health_pages, mail_verdict, organization
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
@@ -35,6 +34,7 @@ from ...hosts.failover import FailoverCluster
 from ...hosts.session import Session
 from ...hosts.winrm.wmi.session import WindowsSession
 from ...hosts.winrm.wmi.tasks import check_task_lists
+from ...updates.service_table import TRANSPORT
 from ...updates.versions import is_modern
 
 TITLES = {
@@ -110,7 +110,7 @@ def _read_as_during_update(readings: _Readings, session: WindowsSession, exchang
     readings.read("a text file", lambda: session.search_lines(rf"{session.system_root}\win.ini", ["[fonts]"]))
     readings.read("the scheduled tasks", lambda: check_task_lists(session))
     readings.read("the installers", lambda: (read_installer(session), session.command_lines("msiexec.exe")))
-    readings.read("the services", lambda: (session.one_service(TRANSPORT_SERVICE), session.pending_services()))
+    readings.read("the services", lambda: (session.one_service(TRANSPORT), session.pending_services()))
     readings.read("the event logs", lambda: event_errors.read(session, session.clock.now() - _ERROR_SECONDS))
     if exchange["role"] == EDGE:
         readings.read("the queues", lambda: _read_edge_queues(session))

@@ -14,7 +14,7 @@ from ...hosts.models import Service
 from ...hosts.registry_fields import Key
 from ...hosts.session import Session
 from ...hosts.typed_fields import NotKnown
-from ...updates.service_table import Trait, services_with
+from ...updates.service_table import MAIL_SERVICES, Trait, services_with
 from ...updates.versions import version_tuple
 from ...wording.names import is_among
 from . import unfinished_setup
@@ -63,7 +63,6 @@ _OTHER_SERVICES = frozenset(name.casefold() for name in services_with(Trait.OWN)
 ON_DEMAND_SERVICES = frozenset(services_with(Trait.ON_DEMAND))
 NOT_WAITED_FOR = frozenset(services_with(Trait.FOREIGN | Trait.UNNOTICED))
 """Services that are started again like those of Exchange, but not waited for."""
-MAIL = services_with(Trait.MAIL)
 
 
 @dataclass(frozen=True)
@@ -145,7 +144,7 @@ def lasting_services(services: Mapping[str, Service]) -> dict[str, Service]:
     return {
         name: service
         for name, service in own_services(services).items()
-        if is_among(name, MAIL)
+        if is_among(name, MAIL_SERVICES)
         or not (service.start_type == "manual" or is_among(name, NOT_WAITED_FOR | ON_DEMAND_SERVICES))
     }
 

@@ -9,8 +9,7 @@ from ...formats.host import Exchange, ServiceFacts
 from ...formats.incoming import read_as
 from ...formats.states import AUTOMATIC_BUT_STOPPED
 from ...hosts.errors import Refused
-
-_WEB_SERVICE = "W3SVC"
+from ...updates.service_table import WEB_SERVICE
 
 
 def check_a_member_stays(host: str, readings: Iterable[Mapping[str, object]]) -> None:
@@ -25,9 +24,9 @@ def check_a_member_stays(host: str, readings: Iterable[Mapping[str, object]]) ->
     if works and partner_states == {AUTOMATIC_BUT_STOPPED}:
         partners = ", ".join(web_services)
         raise Refused(
-            f"{host} stays in service, because it is the last working member of its pool: {_WEB_SERVICE} is stopped "
+            f"{host} stays in service, because it is the last working member of its pool: {WEB_SERVICE} is stopped "
             f"on {partners}",
-            remedy=f"Start it there (net start {_WEB_SERVICE}). To accept the downtime instead, list {partners} in "
+            remedy=f"Start it there (net start {WEB_SERVICE}). To accept the downtime instead, list {partners} in "
             "mailops_exchange_dead_members.",
             rule="one-away",
         )
@@ -35,4 +34,4 @@ def check_a_member_stays(host: str, readings: Iterable[Mapping[str, object]]) ->
 
 def _web_service(reading: Mapping[str, object]) -> ServiceFacts:
     """Return the web service of a server. It is empty if the server was not read."""
-    return read_as(Exchange, reading.get("exchange"), "cover.readings")["services"].get(_WEB_SERVICE, {})
+    return read_as(Exchange, reading.get("exchange"), "cover.readings")["services"].get(WEB_SERVICE, {})

@@ -17,10 +17,10 @@ from ...hosts.errors import CommandFailed, ReadOnlyViolation, Refused, Unreadabl
 from ...hosts.session import Session
 from ...updates import cumulative
 from ...updates.broken_updates import describe_broken_update
+from ...updates.service_table import TRANSPORT
 from ..catalogue.modern_exchange import EDGE, INSTALLED_KEYS, TOOLS, read_unfinished_setup, role_of
 from ..catalogue.request_values import OFFLINE_KEY
 from ..installer import broken_jobs
-from ..maintenance import edge
 from ..maintenance.installer_wait import SHORT_TIMEOUT, wait_for_installers, warn_of_other_product
 from ..maintenance.service_snapshot import ServiceSnapshot
 from ..state_files.server_record import MAINTENANCE, OTHER_SERVICES, read_entry, read_record
@@ -109,7 +109,7 @@ def _manual_commands(session: Session) -> list[str]:
     entries = read_record(session)
     commands = service_commands({name: saved or {} for name, saved in entries.get(OTHER_SERVICES, {}).items()})
     if role_of(session) == EDGE:
-        return [*commands, f"Restart-Service {edge.SERVICE}"]
+        return [*commands, f"Restart-Service {TRANSPORT}"]
     name = computer_name(session)
     if read_unfinished_setup(session):
         commands += [set_state_command(name, component, SETUP_REQUESTER, ACTIVE) for component in SETUP_COMPONENTS]

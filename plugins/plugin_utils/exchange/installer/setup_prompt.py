@@ -11,6 +11,7 @@ from ...hosts.caller import Caller
 from ...hosts.errors import CommandFailed
 from ...hosts.session import Session
 from ...updates import product_key
+from ...updates.service_table import STORE
 from .installer import Installer
 from .outcome import missing_key_advice
 from .prompt_text import Call
@@ -41,7 +42,7 @@ _NAMES_SERVICE_PACK = re.compile(r"SP\d", re.IGNORECASE)
 
 
 def _is_store_stopped(before: Exchange) -> bool:
-    store = before["services"].get("MSExchangeIS") or {}
+    store = before["services"].get(STORE) or {}
     return not before["clustered"] and store.get("state") == "stopped"
 
 

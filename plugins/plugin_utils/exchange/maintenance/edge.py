@@ -22,6 +22,7 @@ from ...formats.states import ServiceState
 from ...hosts.console import services
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
 from ...hosts.session import Session
+from ...updates.service_table import TRANSPORT
 from ...wording.follow_up_tasks import as_tasks
 from ..catalogue.modern_exchange import EDGE, ROLES_KEY
 from ..state_files.server_record import (
@@ -39,7 +40,6 @@ from .deferred_errors import DeferredErrors
 from .incomplete_recovery import IncompleteRecovery
 from .maintenance_result import MaintenanceResult
 
-SERVICE = "MSExchangeTransport"
 _ROLE_KEY = rf"{ROLES_KEY}\EdgeTransportRole"
 """Key that only an Edge Transport server has [V]."""
 RUNNING: Final = "running"
@@ -96,7 +96,7 @@ class EdgeMaintenance:
         return self._transport_state() == PAUSED
 
     def _transport_state(self) -> ServiceState:
-        service = self.session.services([SERVICE]).get(SERVICE)
+        service = self.session.services([TRANSPORT]).get(TRANSPORT)
         return STOPPED if service is None else service.state
 
     def begin(self, *unused: Any, broken_off: bool = False) -> MaintenanceResult:
@@ -131,7 +131,7 @@ class EdgeMaintenance:
 
         changed = False
         if state == RUNNING:
-            changed = services.pause(self.session, SERVICE, self.transport_timeout or self.timeout)
+            changed = services.pause(self.session, TRANSPORT, self.transport_timeout or self.timeout)
 
         was_offline = state_file.get("offline")
         messages_left = self._wait_for_empty_queues() if changed or not was_offline else 0
@@ -212,15 +212,15 @@ class EdgeMaintenance:
     def _paused_by_others_error(self) -> Refused:
         return Refused(
             f"transport on {self.name} is paused, but not by this collection",
-            remedy=f"ask who is working on the server; if it was left paused by mistake, run: sc continue {SERVICE}",
+            remedy=f"ask who is working on the server; if it was left paused by mistake, run: sc continue {TRANSPORT}",
         )
 
     def _resume_transport(self) -> None:
         try:
-            services.resume(self.session, SERVICE, self.transport_timeout or self.timeout)
+            services.resume(self.session, TRANSPORT, self.transport_timeout or self.timeout)
         except Unreadable:
             # An unknown state is no reason to leave the service paused.
-            output = self.session.control_service(SERVICE, "continue")
+            output = self.session.control_service(TRANSPORT, "continue")
             if output.exit_code != 0:
                 raise
 

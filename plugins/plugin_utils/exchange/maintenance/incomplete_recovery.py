@@ -29,9 +29,9 @@ from ...formats.stored import is_time
 from ...hosts.boot_times import has_restarted_since
 from ...hosts.session import Session
 from ...updates.catalogue_age import is_same_patch_month
+from ...updates.service_table import MAIL_SERVICES
 from ...wording.names import is_among
 from ..catalogue.known_services import exchange_services
-from ..catalogue.modern_exchange import MAIL
 from ..state_files import attempts
 from ..state_files.server_record import (
     BASELINE,
@@ -92,7 +92,7 @@ class IncompleteRecovery:
     @property
     def lacks_mail_service(self) -> bool:
         """True if a service that mail needs has not come back. Then a member of a DAG is out of service, too."""
-        return any(is_among(name, MAIL) for name in self.services)
+        return any(is_among(name, MAIL_SERVICES) for name in self.services)
 
     @property
     def before_installer(self) -> SavedHealth | None:

@@ -20,12 +20,12 @@ from ...formats.state_files import SavedMaintenance
 from ...hosts.computer import COMPUTER_NAME_KEY, computer_name
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
+from ...updates.service_table import TRANSPORT
 from ...wording.servers import short
 from ..catalogue.modern_exchange import EDGE, INSTALLED_KEYS, MAILBOX, REPLICATION_SERVICE, role_of
 from ..state_files.server_record import DAG_LAYOUT, MAINTENANCE, commands_to_prefetch, read_entry
 from .components import Components
 from .dag_member import Membership
-from .draining import SERVICE as TRANSPORT_SERVICE
 from .draining import Transport
 from .obsolete_state import REQUEST_KEYS
 from .running_installers import IN_PROGRESS_KEY, in_progress_command
@@ -44,7 +44,7 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     session.ask_ahead(
         [*commands_to_prefetch(session, *[MAINTENANCE] * 5, DAG_LAYOUT, DAG_LAYOUT), in_progress_command(session)],
         values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS * 3, IN_PROGRESS_KEY],
-        services=[CLUSTER_SERVICE, TRANSPORT_SERVICE, REPLICATION_SERVICE, WMI],
+        services=[CLUSTER_SERVICE, TRANSPORT, REPLICATION_SERVICE, WMI],
     )
     state_file: SavedMaintenance = {}
     with suppress(Unreadable):

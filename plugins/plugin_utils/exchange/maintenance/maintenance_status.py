@@ -17,6 +17,7 @@ from ...formats.host import Exchange, HostFacts
 from ...formats.state_files import SavedMaintenance
 from ...hosts.errors import HostError
 from ...hosts.session import Session
+from ...updates.service_table import TRANSPORT
 from ...wording.names import ByName
 from ..catalogue.modern_exchange import EDGE
 from ..state_files.server_record import MAINTENANCE, OTHER_SERVICES
@@ -86,7 +87,7 @@ def _awaits_setup(session: Session, requests: list[tuple[str, str]]) -> bool:
 
 def _read_edge_status(session: Session, name: str) -> ServiceStatus:
     is_paused = edge.EdgeMaintenance(session, name, timeout=0, queue_timeout=0).is_paused()
-    commands = [f"sc continue {edge.SERVICE}"] if is_paused else []
+    commands = [f"sc continue {TRANSPORT}"] if is_paused else []
     registry = read_registry(session) or {}
     requests = requests_to_withdraw(registry) if offline_requesters(registry) else []
     if requests and not _awaits_setup(session, requests):
@@ -120,8 +121,8 @@ def how_to_end_maintenance(host: str, exchange: Exchange, facts: HostFacts) -> s
         commands = end_maintenance_commands(name, member=bool(exchange["member"]))
         return f"{host}: {manual_maintenance_remedy(commands, member=bool(exchange['member']))}"
     remedies = []
-    if ByName(exchange["services"]).get(edge.SERVICE, {}).get("state") == edge.PAUSED:
-        remedies.append(manual_maintenance_remedy([f"sc.exe continue {edge.SERVICE}"], member=False))
+    if ByName(exchange["services"]).get(TRANSPORT, {}).get("state") == edge.PAUSED:
+        remedies.append(manual_maintenance_remedy([f"sc.exe continue {TRANSPORT}"], member=False))
     registry = facts.get("component_requests", {})
     if offline_requesters(registry):
         remedies.append(how_to_bring_online(name, registry, facts.get("offline_by_setup")))

@@ -31,6 +31,7 @@ from ...hosts.errors import Refused, Unreadable
 from ...hosts.failover import UP, FailoverCluster
 from ...hosts.registry_fields import Key
 from ...hosts.session import Session
+from ...updates.service_table import TRANSPORT
 from ...wording.names import ByName
 from ..catalogue.modern_exchange import EDGE, never_disabled_services
 from ..catalogue.request_values import STATES_KEY, parse_request
@@ -46,7 +47,6 @@ from ..state_files.server_record import (
     select_entries,
     write_entries,
 )
-from .draining import SERVICE as TRANSPORT_SERVICE
 from .incomplete_recovery import EXPIRY_SECONDS, NO_INSTALLER_YET, IncompleteRecovery
 from .installer_wait import wait_before_return
 from .restore_services import SERVICE_ERRORS
@@ -147,7 +147,7 @@ def _has_left_transport_stopped(session: Session, state_file: SavedMaintenance, 
     with suppress(Refused, Unreadable):
         if any(_has_restriction(key, MAINTENANCE_REQUESTER) for key in keys.values()):
             return False
-        service = session.services([TRANSPORT_SERVICE]).get(TRANSPORT_SERVICE)
+        service = session.services([TRANSPORT]).get(TRANSPORT)
         return service is not None and (service.start_type, service.state) == AUTOMATIC_BUT_STOPPED
     return False
 
@@ -156,7 +156,7 @@ def _entries_for_transport(state_file: SavedMaintenance) -> ServerRecord:
     """Return the entries from which a run restores the transport service, and nothing else."""
     return {
         MAINTENANCE: {**state_file, "member": None, "mounted": []},
-        SERVICES: {TRANSPORT_SERVICE: _RUNNING_TRANSPORT},
+        SERVICES: {TRANSPORT: _RUNNING_TRANSPORT},
     }
 
 
@@ -263,7 +263,7 @@ def _end_time_on_edge(session: Session, state_file: SavedMaintenance) -> float |
 
     An installer and a restart end the pause, too. So in the first hours only a server without either is in service.
     """
-    service = session.services([TRANSPORT_SERVICE]).get(TRANSPORT_SERVICE)
+    service = session.services([TRANSPORT]).get(TRANSPORT)
     began_at = state_file.get("since")
     if service is None or service.state != "running" or not began_at:
         return None
@@ -338,7 +338,7 @@ def clear(session: Session) -> list[str]:
         if not _start_transport(session):
             # The end of the maintenance tries it again, and reports the failure.
             changes[MAINTENANCE] = record.entries[MAINTENANCE]
-            changes[SERVICES] = {TRANSPORT_SERVICE: _RUNNING_TRANSPORT}
+            changes[SERVICES] = {TRANSPORT: _RUNNING_TRANSPORT}
     elif record.ended and SERVICES in record.entries:
         mark: ServiceEntry = {RETURNED_TO_SERVICE: True}
         changes[SERVICES] = {name: (saved or {}) | mark for name, saved in record.entries[SERVICES].items()}
@@ -351,7 +351,7 @@ def _start_transport(session: Session) -> bool:
     """Start the transport service, and return whether it runs. Raises Refused while an installer is running."""
     wait_before_return(session)
     try:
-        session.start_service(TRANSPORT_SERVICE, TIMEOUT)
+        session.start_service(TRANSPORT, TIMEOUT)
     except SERVICE_ERRORS as error:
         session.progress(error.message)
         return False

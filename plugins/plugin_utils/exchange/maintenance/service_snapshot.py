@@ -26,8 +26,9 @@ from ...hosts.console.service_control import WORDS
 from ...hosts.errors import WaitTimeout
 from ...hosts.models import Service
 from ...hosts.session import Session
+from ...updates.service_table import MAIL_SERVICES
 from ...wording.names import ByName, is_among
-from ..catalogue.modern_exchange import MAIL, NOT_WAITED_FOR, ON_DEMAND_SERVICES, stopped_by_installers
+from ..catalogue.modern_exchange import NOT_WAITED_FOR, ON_DEMAND_SERVICES, stopped_by_installers
 from ..state_files.json_files import has_legacy_file
 from ..state_files.server_record import (
     FORMAT_1_FILES,
@@ -237,7 +238,9 @@ class ServiceSnapshot:
     def report_manual(self, server: str, stopped: Sequence[str], deferred: DeferredErrors) -> list[str]:
         """Add a warning for the manual ones of these services that mail does not need, and return the others."""
         manual = [name for name, saved in (self.state_file or {}).items() if saved["start_type"] == "manual"]
-        optional = [name for name in stopped if name in manual and not is_among(name, [*MAIL, CLUSTER_SERVICE])]
+        optional = [
+            name for name in stopped if name in manual and not is_among(name, [*MAIL_SERVICES, CLUSTER_SERVICE])
+        ]
         deferred.warnings += [
             f"{server}: {name} ran before, but is not running now; {start_services_advice(server, [name])}"
             for name in optional

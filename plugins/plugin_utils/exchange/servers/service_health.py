@@ -19,6 +19,7 @@ from ...hosts.errors import Unreadable
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...updates.service_rules import INSTALLERS, ServerServices
+from ...updates.service_table import STORE
 from ...wording.names import is_among
 from ..catalogue.known_services import exchange_services
 from ..catalogue.modern_exchange import lasting_services
@@ -29,7 +30,7 @@ from ..state_files.server_record import OTHER_SERVICES, UNRECOVERED, read_entry,
 SERVICES: Final = "services"
 """The aspect of a server's health with its automatic services. Up to Exchange 2003, only those that mail needs."""
 NOT_RUNNING = "not running"
-_ROOT_SERVICES = ("MSExchangeSA", "MSExchangeIS", "IISADMIN")
+_ROOT_SERVICES = ("MSExchangeSA", STORE, "IISADMIN")
 """The services that other products depend on. A server may list only the direct dependents of each."""
 _START_SECONDS = 120.0
 """Seconds after which the next service is started. The checks wait longer for those that have to run."""

@@ -11,6 +11,7 @@ from ...formats.states import AUTOMATIC_BUT_STOPPED
 from ...rolling.data_format import Plan, Step
 from ...rolling.steps import DATABASE_MOVES, MOVES
 from ...updates.saved_progress import is_held_out, saved_progress
+from ...updates.service_table import WEB_SERVICE
 from ...updates.task_updates import article_names
 from ..data_format import (
     ChangeRecord,
@@ -149,7 +150,7 @@ def _find_outage(facts: HostFacts) -> FoundOutage | None:
 
 
 def _has_stopped_web_service(facts: HostFacts) -> bool:
-    service = (facts.get("exchange") or no_exchange())["services"].get("W3SVC", {})
+    service = (facts.get("exchange") or no_exchange())["services"].get(WEB_SERVICE, {})
     return (service.get("start_type"), service.get("state")) == AUTOMATIC_BUT_STOPPED
 
 

@@ -32,8 +32,7 @@ from ....hosts.models import Output, Service
 from ....hosts.session import Session
 from ....hosts.timeouts import at_least
 from ....updates.service_rules import is_turned_off
-from ....updates.service_table import STORE, Trait, services_with
-from ....updates.serving import MAIL_SERVICES_IN_5_5
+from ....updates.service_table import MAIL_SERVICES_IN_5_5, STORE, Trait, services_with
 from ....wording.names import is_among
 from .server import SERVICES_FILE, exchange55_data, in_start_order, is_exchange_service, read_saved_services
 

@@ -14,7 +14,7 @@ from ....formats.update import Update
 from ....hosts.errors import HostError
 from ....hosts.session import Session
 from ....updates.procedures import procedure_for
-from ....updates.serving import MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_AND_2003
+from ....updates.service_table import MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_AND_2003, WEB_SERVICE
 
 
 class ServiceWatch:
@@ -24,7 +24,7 @@ class ServiceWatch:
         self._session = session
         self._names: Sequence[str] = MAIL_SERVICES_IN_5_5
         if procedure_for(update).uses_active_directory:
-            self._names = (*MAIL_SERVICES_IN_2000_AND_2003, "W3SVC")
+            self._names = (*MAIL_SERVICES_IN_2000_AND_2003, WEB_SERVICE)
         self.is_before_outage = False
         self._needed: set[str] = set()
         self._last_seen_running: float | None = None

@@ -24,14 +24,12 @@ from ....hosts.dates import epoch
 from ....hosts.errors import CommandFailed, Unreadable
 from ....hosts.models import Event
 from ....hosts.session import Session
-from ....updates.service_table import STORE
+from ....updates.service_table import DIRECTORY_55, STORE
 from ....updates.store_rules import ListedStores
 from ....wording.names import ByName, is_among
 from . import full_log
 
 _SOURCES = (STORE, f"{STORE} Mailbox Store", f"{STORE} Public Store")
-_DIRECTORY_55 = "MSExchangeDS"
-"""Only Exchange 5.5 runs it. Its store does not run without its databases, and so needs no log."""
 _STOPPED = 9539
 """[R] So alone it fails no check. Nor does a recovery storage group, which stays dismounted without an error [R]."""
 _MAINTAINED = 1221
@@ -100,7 +98,8 @@ class StoreLog:
             return False
         if full_log.read_size_if_full(self.session) is None:
             return False
-        if not self._is_running(STORE) or self._is_running(_DIRECTORY_55):
+        # The store of Exchange 5.5 does not run without its databases, and so needs no log.
+        if not self._is_running(STORE) or self._is_running(DIRECTORY_55):
             return False
         return stopped_by_update or (epoch(self.session.boot_time()) or math.inf) >= self.update_began
 
