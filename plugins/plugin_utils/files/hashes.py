@@ -93,6 +93,3 @@ def _choose_by_name(labelled_hashes: Sequence[tuple[str, str]], names: Sequence[
 def _name_pattern(name: str) -> str:
     """Return a pattern for a name, which also finds it in a text with an unknown code page."""
     return "".join(re.escape(char) if char.isascii() else f"(?:{char}|{UNDECODED_BYTE})" for char in name)
-
-
-__all__ = ["NAMES", "read_hash"]

@@ -184,6 +184,3 @@ def _describe_search(given: str, folders: Folders) -> str:
     if inventory:
         return f"is neither beside the inventory ({inventory}) nor in the working folder ({working})"
     return f"is not in the working folder ({working}); the inventory is not a file, so it has no folder to search"
-
-
-__all__ = ["Folders", "exists", "find", "is_windows_path", "name_problem", "normalise_path", "server_path"]

@@ -43,6 +43,3 @@ def _command_line_forms(value: str) -> Iterator[str]:
     except Refused:
         # Such a secret cannot be part of a command line.
         return
-
-
-__all__ = ["HIDDEN", "hide"]

@@ -138,6 +138,3 @@ def unused_name(name: str, taken: Iterable[str]) -> str:
 def hours(value: object) -> float | None:
     """Return an age in the form of the estate, to a tenth of an hour, or None."""
     return round(float(str(value)), 1) if value is not None else None
-
-
-__all__ = ["EstateNames", "EstatePart", "ObservedServers", "hours", "unused_name", "valid_computer_name"]

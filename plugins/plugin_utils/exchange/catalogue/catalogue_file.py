@@ -374,15 +374,3 @@ def _is_on_control_node(path: str) -> bool:
 
 def _is_hash_file(digest: str) -> bool:
     return _FILE_NAME.fullmatch(digest) is not None
-
-
-__all__ = [
-    "CatalogueFile",
-    "listed_hash",
-    "locate_answer_file",
-    "read",
-    "refers_to_missing_file",
-    "suggest_key",
-    "with_files",
-    "with_task_file",
-]

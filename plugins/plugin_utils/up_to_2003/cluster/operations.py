@@ -29,7 +29,7 @@ from ...wording.names import spelled_as_in
 from .configuration import INFORMATION_STORE, SYSTEM_ATTENDANT
 from .model import PENDING_RESOURCE_STATES, Change, ClusterState, Group, ObservedState
 from .run_and_wait import LONG_WAIT_SECONDS, STABLE_READINGS, TRANSIENT_ERRORS, Reading, run_and_wait
-from .service import expect_node_up, start_cluster_service, stop_cluster_service
+from .service import expect_node_up
 from .state_reader import UNKNOWN_WORD_SECONDS, read_group_status, read_running_cluster, refresh_states
 from .staying_online import staying_online
 
@@ -41,14 +41,6 @@ _RESOURCE_FAILED_CODES = (5018, 5038)
 _STORE_UPGRADE_HINT = "if the store has to upgrade its databases first, that can take hours"
 _ADD_LANGUAGE = "Add the language to data/words.yml: a resource that is offline shows the word (cluster res)."
 _CHECK_EVENT_LOGS = "Check the Application and System logs of the node (sources MSExchangeCluster, ClusSvc)."
-
-__all__ = [
-    "bring_online",
-    "move_group",
-    "start_cluster_service",
-    "stop_cluster_service",
-    "take_offline",
-]
 
 
 def move_group(

@@ -22,9 +22,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.operations import (
     bring_online,
     move_group,
+    take_offline,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.service import (
     start_cluster_service,
     stop_cluster_service,
-    take_offline,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import (
     read_cluster,

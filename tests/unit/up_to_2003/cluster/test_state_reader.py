@@ -19,10 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
     WaitTimeout,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Output
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.operations import (
-    move_group,
-    stop_cluster_service,
-)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.operations import move_group
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.service import stop_cluster_service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import (
     InconsistentReading,
     read_cluster,

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
     Unreachable,
     WaitTimeout,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import operations
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.service import stop_cluster_service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.node_install import (
     install_on_node,
 )
@@ -91,7 +91,7 @@ def group(session: LabSession) -> Any:
 def node() -> LabSession:
     """Return a passive node that is prepared for Setup. Nobody answers a prompt."""
     session = LabSession(world_of({**CLUSTER, "operator": None}), "n2")
-    operations.stop_cluster_service(session, 600)
+    stop_cluster_service(session, 600)
     return session
 
 

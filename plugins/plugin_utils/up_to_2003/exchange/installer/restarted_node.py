@@ -12,6 +12,7 @@ from ....hosts.errors import Refused
 from ....hosts.session import Session
 from ...cluster import operations
 from ...cluster.model import ClusterState
+from ...cluster.service import stop_cluster_service
 from ...cluster.state_reader import read_cluster, read_running_cluster
 from ...cluster.staying_online import staying_online
 
@@ -32,7 +33,7 @@ def stopped_cluster_service(session: Session) -> Preparation:
     return Preparation(
         act="stop the Cluster service again",
         is_ready=is_ready,
-        repeat=partial(operations.stop_cluster_service, session, _SECONDS),
+        repeat=partial(stop_cluster_service, session, _SECONDS),
         # No command is given: if the partner has died, it would stop all mail.
         condition="Begin only while the Cluster service is stopped (see Services), but never stop it yourself. "
         f"After a restart, wait until the run has stopped it again. {_OTHERWISE}",
