@@ -57,7 +57,9 @@ class ActionModule(UpdateAction, ServerNameAction):
             reinstalls=reinstall_request.is_requested(self._task_variables),
         )
 
-        facts, lock = read_host(session, request, partial(self._read_when_reachable, session, options["reach_timeout"]))
+        facts, lock = read_host(
+            session, request, partial(self.read_with_retries, session, seconds=options["reach_timeout"])
+        )
         facts["exchange"] = self.confirm_names(facts["exchange"])
 
         other = other_run(lock, self.own_run(session), options["take_over"])
@@ -136,9 +138,6 @@ class ActionModule(UpdateAction, ServerNameAction):
         with suppress(Refused):
             return read_overrides(self._setting(self._task_variables, "overrides"))
         return []
-
-    def _read_when_reachable(self, session: Session, seconds: float, read: Any) -> Any:
-        return self.read_with_retries(session, read, seconds)
 
 
 def _task_for_components(host: str, facts: HostFacts) -> str:

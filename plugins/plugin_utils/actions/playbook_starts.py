@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from ..updates import reinstall
+from ..wording.advice import REINSTALL
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 APPLY = PLAYBOOKS / "apply.yml"
@@ -81,7 +82,7 @@ def playbook_name(play: Any) -> str:
         return ""
     file = _file_and_line(play)[0]
     if file == START and play.vars.get(reinstall.VARIABLE):
-        return reinstall.PLAYBOOK
+        return REINSTALL
     return APPLY.stem if file == START else file.stem
 
 

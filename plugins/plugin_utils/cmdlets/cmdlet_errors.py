@@ -166,11 +166,7 @@ def from_connection_error(error: Exception, endpoint: Endpoint, server: str, *, 
             "PowerShell is at the other address, specify that (servers, port, scheme)"
         )
         return translated
-    return (
-        translated
-        if translated is error or kerberos_errors.cause(error)
-        else _with_remedy(translated, endpoint, server)
-    )
+    return translated if translated is error or kerberos_errors.cause(error) else _with_remedy(translated, endpoint)
 
 
 def may_have_taken_effect(error: Exception, endpoint: Endpoint, server: str) -> bool:
@@ -236,7 +232,7 @@ def _logon_not_offered_error(endpoint: Endpoint, server: str) -> HostError:
     )
 
 
-def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError:
+def _with_remedy(error: HostError, endpoint: Endpoint) -> HostError:
     """Return the error with a remedy for this endpoint, whose settings and causes differ from those of WinRM."""
     code = fault_code(error)
     why = getattr(error, "why", "")

@@ -66,10 +66,6 @@ class ClusterStatus:
     core: str
     """Name of the core group."""
 
-    def state(self, name: str) -> str:
-        """Return the state of a node. Raises Refused if the cluster has no such node."""
-        return self.nodes[_canonical_node(self.nodes, name)]
-
 
 class FailoverCluster:
     """Client for the failover cluster. ``timeout``: seconds that a change may take."""

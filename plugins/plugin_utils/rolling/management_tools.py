@@ -11,7 +11,6 @@ fails there, no server has to wait for it.
 
 from collections.abc import Mapping, Sequence
 
-from ..formats.host import DirectoryServer
 from ..formats.results import FollowUp
 from ..updates.kinds import kind_of
 from ..wording.follow_up_tasks import task_for
@@ -21,9 +20,7 @@ from .model import Host, Model
 from .waves import assign_wave
 
 
-def split_turns(
-    model: Model, turns: Sequence[Turn], directory: Mapping[str, DirectoryServer]
-) -> tuple[list[Turn], list[list[Turn]]]:
+def split_turns(model: Model, turns: Sequence[Turn]) -> tuple[list[Turn], list[list[Turn]]]:
     """Return the turns of servers, and a row with those of the other computers, which are marked with ``tools``."""
     server_turns = [turn for turn in turns if not model.hosts[turn["host"]].tools_only]
     tools_turns: list[Turn] = [{**turn, "tools": True} for turn in turns if model.hosts[turn["host"]].tools_only]

@@ -50,7 +50,7 @@ def server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePa
     model["product"] = exchange["product"]
     modern = is_modern(exchange)
     if modern:
-        model |= _modern_server(observed, names, name) | machines.exchange_drives(facts)
+        model |= _modern_server(observed, name) | machines.exchange_drives(facts)
     else:
         model |= _legacy_server(observed, names, name)
     if fixes := [fix for fix in exchange["hotfixes"] if _HOTFIX.fullmatch(fix)]:
@@ -152,7 +152,7 @@ def _plain_service(name: str, service: ServiceFacts) -> Any:
     return machines.service(name, "", "running" if service["state"] == "running" else "stopped", service["start_type"])
 
 
-def _modern_server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePart:
+def _modern_server(observed: ObservedServers, name: str) -> EstatePart:
     """Return what only a server with Exchange 2013 or later has."""
     host = observed.hosts[name]
     exchange = host["exchange"]

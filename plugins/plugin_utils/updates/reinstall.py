@@ -5,7 +5,7 @@
 
 from ..formats.host import HostFacts
 from ..formats.update import Update
-from ..wording.advice import REINSTALL, Command, advise
+from ..wording.advice import Command, advise
 from .kinds import kind_of
 from .problems import Problems
 from .procedures import procedure_of
@@ -13,7 +13,6 @@ from .saved_progress import is_in_maintenance
 from .updates import Updates
 from .versions import build_numbers
 
-PLAYBOOK = REINSTALL
 VARIABLE = "exchange_roll_reinstall"
 """The variable that this playbook gives to the plays of apply."""
 REINSTALL_ADVICE = "Microsoft's first cure is to install the same security update again."

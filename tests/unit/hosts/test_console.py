@@ -171,7 +171,7 @@ def test_tasklist_as_captured() -> None:
 
 def test_schtasks_as_captured() -> None:
     (task,) = console.tasks(SCHTASKS)
-    assert task == console.Task("Defrag C", "", 0, "domain\\SVC.Scheduler")
+    assert task == console.Task("Defrag C", "", 0)
 
 
 def test_names_of_tasks_since_vista_and_before() -> None:
@@ -182,11 +182,11 @@ def test_names_of_tasks_since_vista_and_before() -> None:
 
 def test_schtasks_of_xp_and_with_odd_fields() -> None:
     xp = SCHTASKS.replace('"Interactive/Background",', "").replace('"0","SYSTEM"', '"-2147024895","SYSTEM"')
-    assert console.tasks(xp) == [console.Task("Defrag C", "", -2147024895, "domain\\SVC.Scheduler")]
+    assert console.tasks(xp) == [console.Task("Defrag C", "", -2147024895)]
     odd = SCHTASKS.replace("defrag.exe c:", 'a "quoted" word').replace('"",', '"In esecuzione",', 1)
-    assert console.tasks(odd) == [console.Task("Defrag C", "In esecuzione", 0, "domain\\SVC.Scheduler")]
+    assert console.tasks(odd) == [console.Task("Defrag C", "In esecuzione", 0)]
     cut = '"host","Other","x","Running"\r\n'
-    assert console.tasks(cut) == [console.Task("Other", "Running", None, None)]
+    assert console.tasks(cut) == [console.Task("Other", "Running", None)]
     assert console.tasks("INFO: There are no scheduled tasks present in the system.\r\n") == []
 
 

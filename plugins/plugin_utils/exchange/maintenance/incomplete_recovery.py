@@ -206,7 +206,7 @@ def unchecked(recovery: IncompleteRecovery) -> list[LastCheck]:
     return checks
 
 
-def mail_baseline(session: Session, recovery: IncompleteRecovery) -> MailBaseline:
+def mail_baseline(recovery: IncompleteRecovery) -> MailBaseline:
     """Return what has worked before an update whose mail test has yet to pass, or whose change is not done."""
     is_due = "mail" in unchecked(recovery)
     of_health = (recovery.before_installer or {}).get("mail_before", {}) if is_due else {}

@@ -45,21 +45,16 @@ def restore_each(
         )
 
 
-def restore_after_error(
-    error: CommandFailed | WaitTimeout, put_back: Callable[[], object], what: str, remedy: str
-) -> CommandFailed:
-    """Call ``put_back``, and return ``error`` extended by its result.
-
-    ``what`` completes "everything that", as in "was stopped for the update". ``remedy``: for an error that has none.
-    """
+def restore_after_error(error: CommandFailed | WaitTimeout, put_back: Callable[[], object]) -> CommandFailed:
+    """Call ``put_back``, and return ``error`` extended by its result."""
     try:
         put_back()
-        outcome = f"everything that {what} is running again"
+        outcome = "everything that was stopped is running again"
     except HostError as restore_error:
-        outcome = f"not everything that {what} is running again: {restore_error.message}"
+        outcome = f"not everything that was stopped is running again: {restore_error.message}"
     return CommandFailed(
         f"{error.message}; {outcome}",
         exit_code=getattr(error, "exit_code", None),
         output=getattr(error, "output", ""),
-        remedy=error.remedy or remedy,
+        remedy=error.remedy or "Check the host's event logs.",
     )

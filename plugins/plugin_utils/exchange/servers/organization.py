@@ -42,7 +42,6 @@ RIGHTS = "rights"
 """Rights of the account to the cmdlets of a run. They are checked only on request."""
 ROUTES = "routes"
 """Hub sites, and the source servers of Send connectors. They are read only on request."""
-ASPECTS = ("components", "services", "health", "queues", "certificates", "databases", "overrides")
 # Inactive on every healthy server outside Microsoft's own service [V].
 _ALWAYS_INACTIVE = ("ForwardSyncDaemon", "ProvisioningRps")
 _SERVERS_PER_PROGRESS_LINE = 10

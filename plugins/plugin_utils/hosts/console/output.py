@@ -169,7 +169,6 @@ class Task:
     name: str
     status: str
     last_result: int | None
-    run_as: str | None
 
 
 def _parse_csv_row(line: str) -> list[str] | None:
@@ -205,12 +204,10 @@ def tasks(text: str) -> list[Task]:
             continue
         shift = {28: 1, 27: 0}.get(len(row))
         last_result = None
-        run_as = None
         if shift is not None:
-            run_as = row[18 + shift]
             number = row[5 + shift].strip()
             last_result = int(number) if re.fullmatch(r"-?\d+", number) else None
-        parsed.append(Task(row[1].lstrip("\\"), row[3].strip(), last_result, run_as))
+        parsed.append(Task(row[1].lstrip("\\"), row[3].strip(), last_result))
     return parsed
 
 

@@ -48,12 +48,12 @@ class Line(NamedTuple):
     text: str
 
 
-def runbook(plan: Plan, schedule: Schedule | None = None, width: int = DEFAULT_WIDTH) -> str:
+def runbook(plan: Plan, schedule: Schedule | None = None) -> str:
     """Return the plan as text: all steps with their reasons, what users will notice, and the work of the operator.
 
     schedule: result of ``schedule.make_schedule``. Without it, the typical durations count.
     """
-    return "\n".join(text for unused, text in runbook_sections(plan, schedule, width)) + "\n"
+    return "\n".join(text for unused, text in runbook_sections(plan, schedule)) + "\n"
 
 
 def runbook_sections(

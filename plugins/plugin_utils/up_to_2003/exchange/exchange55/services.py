@@ -125,12 +125,7 @@ def stop(session: Session, timeout: float) -> ServiceChanges:
                 session.stop_service(name, timeout)
         _stop_core(session)
     except SERVICE_ERRORS as error:
-        raise restore_after_error(
-            error,
-            lambda: restore(session, timeout),
-            "was stopped",
-            "Check the host's event logs.",
-        ) from error
+        raise restore_after_error(error, lambda: restore(session, timeout)) from error
 
     return {
         "changed": True,

@@ -66,12 +66,12 @@ def services_of(state: ClusterState, group: str) -> list[str]:
     return [name for name in names if name]
 
 
-def read_when_ready(session: Session, timeout: float = _SERVICE_START_SECONDS) -> ClusterState:
-    """Return the cluster as this node sees it. Wait if its service has just started. ``timeout``: seconds."""
+def read_when_ready(session: Session) -> ClusterState:
+    """Return the cluster as this node sees it. Wait if its service has just started."""
     return session.wait(
         lambda: read_cluster(session),
         what="the Cluster service to answer",
-        timeout=timeout,
+        timeout=_SERVICE_START_SECONDS,
         tolerate=TRANSIENT_ERRORS,
     )
 

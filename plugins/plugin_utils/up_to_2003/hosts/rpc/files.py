@@ -316,11 +316,11 @@ class Files:
                 return None
             raise
 
-    def write_bytes(self, path: str, data: bytes, disposition: int = OVERWRITE_IF) -> None:
+    def write_bytes(self, path: str, data: bytes) -> None:
         """Write a file with exactly these bytes, and wait until they are on the disk."""
 
         def write() -> None:
-            with self.open_file(path, WRITE, disposition, sharing=1) as handle:
+            with self.open_file(path, WRITE, OVERWRITE_IF, sharing=1) as handle:
                 self.write(handle, 0, data)
                 self.flush(handle)
 

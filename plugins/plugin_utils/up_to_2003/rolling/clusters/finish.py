@@ -39,7 +39,7 @@ def fail_back_other_groups(draft: Draft, cluster_name: str, host: str) -> list[S
     for group in cluster.other_groups:
         home = draft.home(cluster_name, group)
         if home != group.owner:
-            reason = f"{draft.describe_home(cluster_name, group, home)}."
+            reason = f"{draft.describe_home(group, home)}."
             steps.append(draft.add_group_move("move_home", host, cluster_name, group.name, home, "finish", reason))
     for node in cluster.nodes:
         state_file = draft.model.host_of(cluster_name, node).state_file
@@ -206,6 +206,6 @@ def _failover_path(
     for node in path:
         reason = f"This tests that {group} comes online on {node}."
         if node == home:
-            reason = f"{draft.describe_home(cluster_name, current, home)}."
+            reason = f"{draft.describe_home(current, home)}."
         steps.append(draft.add_group_move(step_name, host, cluster_name, group, node, "finish", reason))
     return steps
