@@ -5,7 +5,8 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from functools import lru_cache
+from functools import cache, lru_cache
+from hashlib import pbkdf2_hmac
 from itertools import pairwise
 
 from .text import UNDECODED_BYTE
@@ -17,6 +18,14 @@ _HEX_RUN = re.compile(rf"(?<![0-9A-Za-z])[0-9A-Fa-f]{{2}}(?:{_SEPARATORS}?[0-9A-
 _BEFORE_NAME = (r"(?:^|[\\/*(\"']|[0-9a-f]{32}\s+|: )", r"(?<![\w.-])")
 """What precedes a file's name, the surest first. After a mere blank, it may be the end of another name."""
 _AFTER_NAME = r"(?![\w.\\/-])"
+_ROUNDS = 600_000
+"""Rounds of PBKDF2 for a text with a password."""
+
+
+@cache
+def slow_hash(text: str, salt: str) -> str:
+    """Return a hash against which a reader of the plan can try only few passwords."""
+    return pbkdf2_hmac("sha256", text.encode(), salt.encode(), _ROUNDS).hex()
 
 
 def read_hash(text: str, wanted: tuple[int, ...] = (64,), names: Sequence[str] = ()) -> str:

@@ -50,3 +50,8 @@ class CheckResult(TypedDict, total=False):
     """Waiting servers up to Exchange 2003 on which a run has stopped something. They return without their update."""
     joins_pool: list[str]
     """Those of them that go back into their load balancer's pool."""
+
+
+def has_failed(row: CheckResult) -> bool:
+    """Return whether a check has failed, and is not overridden."""
+    return row["result"] == "failed" and row["overridden"] is None

@@ -132,3 +132,11 @@ class RestoredServices(ServiceChanges):
 
     gone: list[str]
     """Those that no longer exist."""
+
+
+def online_result(
+    name: str, before: ObjectState, after: ObjectState, events: list[ServerEvent], *, changed: bool
+) -> GroupResult:
+    """Return the result of a task that has brought a group online, or has found it so."""
+    message = f"{name} is online on {after['owner']}."
+    return {"changed": changed, "before": before, "after": after, "events": events, "msg": message}

@@ -5,10 +5,10 @@
 
 from collections.abc import Sequence
 
-from ..formats.checks import CheckResult
+from ..formats.checks import CheckResult, has_failed
 from ..settings.window import Window
 from ..updates.server_state import server_state
-from .model import FAILED, View
+from .model import View
 
 PAUSE = 180.0
 """Seconds between two readings of the servers. AWX may lose a job that reports nothing for five minutes."""
@@ -25,7 +25,7 @@ def backups_to_wait_for(view: View, rows: Sequence[CheckResult]) -> list[CheckRe
     for host, facts in view.readable_hosts.items():
         if view.was_begun_earlier(host) or server_state(host, facts).is_left_by_run:
             return []
-    failed = [row for row in rows if row["result"] == FAILED and row["overridden"] is None]
+    failed = [row for row in rows if has_failed(row)]
     if any(row["id"] not in _PASS_AFTER_BACKUP for row in failed):
         return []
     return [row for row in failed if row["id"] == _BACKUP_RUNNING]

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
-from ..formats.checks import CheckResult
+from ..formats.checks import CheckResult, has_failed
 from ..wording.wrapping import wrap_keeping_names
 from .model import FAILED, INFORMATION, PASSED, WARNING
 
@@ -116,7 +116,7 @@ def _result_label(row: CheckResult) -> str:
 
 
 def _why(row: CheckResult) -> str:
-    return str(row["why"]) if row["result"] == FAILED and row["overridden"] is None else ""
+    return str(row["why"]) if has_failed(row) else ""
 
 
 def _remedy(row: CheckResult) -> str:

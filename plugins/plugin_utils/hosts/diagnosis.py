@@ -57,6 +57,13 @@ def error_finding(check_id: str, title: str, error: HostError) -> Finding:
     return Finding(check_id, title, "failed", error.message, error.remedy, error, error.details.get("refusal", ""))
 
 
+def skipped_findings(*check_ids: str) -> Iterator[Finding]:
+    """Yield the findings for steps that need one that has failed."""
+    for check_id in check_ids:
+        title = "Protocol" if check_id == "dialect" else check_id.capitalize()
+        yield Finding(check_id, title, "skipped", "an earlier check has failed")
+
+
 def resolve(address: str) -> tuple[Finding, list[str]]:
     """Return whether the control node can resolve a name, and its addresses."""
     title = "Name"

@@ -6,9 +6,9 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ..formats.checks import CheckResult
+from ..formats.checks import CheckResult, has_failed
 from ..gates.judge import PACKAGE_CHECK, check_as_problem
-from ..gates.model import FAILED, WARNING, View, gates
+from ..gates.model import WARNING, View, gates
 from ..gates.newest_fixes import MissingPackage, missing_newest_packages
 from ..gates.run import RELEASE_NOTES, name_to_confirm, updates_with_release_notes
 from ..gates.signed_statements import Override, Statement, expand_releases
@@ -94,11 +94,6 @@ def describe_readiness(readiness: Readiness) -> str:
     if readiness["confirm"]:
         reasons.append(f"confirm the release notes of {join_names([item['name'] for item in readiness['confirm']])}")
     return f"Not ready: {'; '.join(reasons)}."
-
-
-def has_failed(row: CheckResult) -> bool:
-    """Return whether a check has failed, and is not overridden."""
-    return row["result"] == FAILED and row["overridden"] is None
 
 
 def stops_update(row: CheckResult) -> bool:

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from ..files import printable
-from ..formats.checks import CheckResult
+from ..formats.checks import CheckResult, has_failed
 from ..gates.signed_statements import Statement
 from ..run import start_question
 from ..settings.statement_text import EXPIRING_CHECKS, VOUCHES_FOR, is_placeholder
-from .answer import has_failed, stops_update
+from .answer import stops_update
 from .stored_confirmations import confirm_now
 
 _PROMPT = "Type yes to confirm this, or no:"

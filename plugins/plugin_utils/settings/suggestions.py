@@ -16,8 +16,8 @@ def nearest(name: str, known: Iterable[str]) -> str | None:
 
     Capitals and separators do not count.
     """
-    by_letters = {_letters_of(candidate): candidate for candidate in known}
-    matches = get_close_matches(_letters_of(name), by_letters, 1, _MIN_SIMILARITY)
+    by_letters = {bare(candidate): candidate for candidate in known}
+    matches = get_close_matches(bare(name), by_letters, 1, _MIN_SIMILARITY)
     return by_letters[matches[0]] if matches else None
 
 
@@ -26,5 +26,6 @@ def did_you_mean(name: str | None) -> str:
     return f"Did you mean {name}? " if name else ""
 
 
-def _letters_of(name: str) -> str:
+def bare(name: str) -> str:
+    """Return a name in small letters and without punctuation, so that all its spellings are equal."""
     return re.sub(r"[\W_]", "", name.casefold())

@@ -13,7 +13,7 @@ from ..updates.kinds import kind_of
 from ..updates.levels import has_package_path
 from ..updates.security import ALL_IN_FOLDER, NEWEST_SECURITY_UPDATE, is_for_same_cu, is_release, newest_keys
 from ..updates.task_updates import WINDOWS_UPDATES
-from .suggestions import did_you_mean, nearest
+from .suggestions import bare, did_you_mean, nearest
 
 _ARTICLE = re.compile(r"(?:kb|q)?(\d{5,7})")
 # Without a product: a month's updates for all of them.
@@ -39,9 +39,9 @@ def update_keys(written: str, catalogue: Mapping[str, Update]) -> list[str]:
 
     Raises Refused like ``update_key``, and for a release that was withdrawn.
     """
-    bare_name = _bare(written)
+    bare_name = bare(written)
     releases = {key: str(entry["release"]) for key, entry in catalogue.items() if entry["release"]}
-    keys = [key for key, release in releases.items() if _bare(release) == bare_name]
+    keys = [key for key, release in releases.items() if bare(release) == bare_name]
     if is_newest(written):
         # Packages that are newer than the catalogue have no release.
         keys = newest_keys([entry for entry in catalogue.values() if kind_of(entry).is_security_update])
@@ -96,7 +96,7 @@ def update_key(written: str, catalogue: Mapping[str, Update]) -> str:
     if written in catalogue:
         return written
 
-    keys = [key for key in catalogue if _bare(key) == _bare(written)]
+    keys = [key for key in catalogue if bare(key) == bare(written)]
     keys = keys or [key for key, entry in catalogue.items() if is_name_of_update(written, key, entry["kb"])]
     if len(keys) == 1:
         return keys[0]
@@ -111,7 +111,7 @@ def update_key(written: str, catalogue: Mapping[str, Update]) -> str:
         raise UnknownUpdate(f"the catalogue has no update {written}", remedy=remedy)
 
     similar_key = nearest(written, _names_of_same_month(written, catalogue))
-    if similar_key is None and _bare(written)[:1] in ("k", "q"):
+    if similar_key is None and bare(written)[:1] in ("k", "q"):
         article = nearest(written, sorted({kb for entry in catalogue.values() if (kb := entry["kb"])}))
         if article:
             raise UnknownUpdate(f"the catalogue has no update {written}", remedy=did_you_mean(article) + _ADD_IT)
@@ -123,14 +123,14 @@ def update_key(written: str, catalogue: Mapping[str, Update]) -> str:
 
 def is_name_of_update(written: str, key: str, kb: str | None) -> bool:
     """Return whether a name means an update with this key and article. Several updates can share an article."""
-    bare_name = _bare(written)
+    bare_name = bare(written)
     article = _ARTICLE.fullmatch(bare_name)
-    return bare_name == _bare(key) or bool(article and _bare(kb or "") == f"kb{article[1]}")
+    return bare_name == bare(key) or bool(article and bare(kb or "") == f"kb{article[1]}")
 
 
 def article_number(written: str) -> str:
     """Return a KB number in any spelling as KBnnnnnnn, or "" for another name."""
-    article = _ARTICLE.fullmatch(_bare(written))
+    article = _ARTICLE.fullmatch(bare(written))
     return f"KB{article[1]}" if article else ""
 
 
@@ -141,24 +141,19 @@ def split_names(text: str) -> list[str]:
 
 def is_newest(written: str) -> bool:
     """Return whether a name stands for the newest updates instead of a certain one."""
-    return _bare(written) in (ALL_IN_FOLDER, _bare(NEWEST_SECURITY_UPDATE))
-
-
-def _bare(key: str) -> str:
-    """Return a name in small letters and without punctuation, so that all its spellings are equal."""
-    return re.sub(r"[\W_]+", "", key.casefold())
+    return bare(written) in (ALL_IN_FOLDER, bare(NEWEST_SECURITY_UPDATE))
 
 
 def _service_packs_with_number(written: str, catalogue: Mapping[str, Update]) -> list[str]:
     """Return the keys that a bare "SP2" may mean: those whose package the site has, or else all."""
-    number = _SERVICE_PACK.fullmatch(_bare(written))
+    number = _SERVICE_PACK.fullmatch(bare(written))
     keys = [key for key in catalogue if number and key.endswith(f"-sp{number[1]}")]
     return [key for key in keys if has_package_path(catalogue[key])] or keys
 
 
 def _advise_on_old_hotfix(written: str, catalogue: Mapping[str, Update]) -> str:
     """Return the entry for a hotfix up to Exchange 2003, or "" for another name. A similar number is another hotfix."""
-    name = _OLD_HOTFIX.fullmatch(_bare(written))
+    name = _OLD_HOTFIX.fullmatch(bare(written))
     if not name or not (name["version"] or (_OLD_ARTICLE.fullmatch(name["number"]) and not _MONTH.match(written))):
         return ""
     number = name["number"]
@@ -180,7 +175,7 @@ def _names_of_same_month(written: str, names: Iterable[str]) -> list[str]:
     month = _MONTH.search(written)
     if month is None:
         return list(names)
-    return [name for name in names if _bare(month[0]) in _bare(name)]
+    return [name for name in names if bare(month[0]) in bare(name)]
 
 
 def _list_product_updates(written: str, similar_key: str | None, catalogue: Mapping[str, Update]) -> str:

@@ -5,8 +5,6 @@
 
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from functools import cache
-from hashlib import pbkdf2_hmac
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -14,6 +12,7 @@ from ...exchange.installer import answer_file
 from ...exchange.installer.medium_hashes import digest_of_medium
 from ...exchange.installer.package import source_path
 from ...exchange.installer.package_sources import packages_on_control_node
+from ...files.hashes import slow_hash
 from ...files.paths import is_windows_path
 from ...formats.host import HostFacts
 from ...formats.update import Update
@@ -39,8 +38,6 @@ _COMMAND_KEYS: Final = ("extract", "command", "licence", "tenant_configuration")
 _COMMANDS = ("upgrade_command", "connector_command", "connector_source", "addon_commands", "addon_source")
 """Settings with a command line, or with the folder of a program."""
 SETTINGS = frozenset({"catalogue", "verify_package", *_COMMANDS, *custom_tasks.SETTINGS})
-_ROUNDS = 600_000
-"""Rounds of PBKDF2 for a text with a password."""
 Updates = list[Update]
 
 
@@ -140,13 +137,7 @@ def _cover_command(name: str, lines: Any) -> Covered:
     public_hash = sha256(public)
     if HIDDEN not in canonical(public):
         return Covered(COMMANDS, name, public_hash)
-    return Covered(COMMANDS, name, _slow_hash(json.dumps(lines, sort_keys=True, default=str), public_hash))
-
-
-@cache
-def _slow_hash(text: str, salt: str) -> str:
-    """Return a hash against which a reader of the plan can try only few passwords."""
-    return pbkdf2_hmac("sha256", text.encode(), salt.encode(), _ROUNDS).hex()
+    return Covered(COMMANDS, name, slow_hash(json.dumps(lines, sort_keys=True, default=str), public_hash))
 
 
 def _hash_media(update: Update, catalogue_hash: str) -> str:

@@ -12,9 +12,9 @@ import re
 import shlex
 from collections.abc import Iterable
 from contextlib import AbstractContextManager, nullcontext
-from functools import cache
 
 from ...files import limits
+from ...files.hashes import slow_hash
 from ...files.text import decode
 from ...formats.host import SourceFile
 from ...formats.update import Update
@@ -25,7 +25,6 @@ from .installer import Installer
 
 NAME = "answers.txt"
 """Name of the copy, in the update's folder."""
-_ROUNDS = 600_000
 _SECTION = re.compile(r"^\[[^\]\n]+\]", re.MULTILINE)
 
 
@@ -82,13 +81,7 @@ def answer_files_on_control_node(updates: Iterable[Update]) -> dict[str, SourceF
 
 def fingerprint(update: Update) -> str:
     """Return the hash that a plan has for the answer file. Raises Refused like ``read``."""
-    return _slow_hash(hashlib.sha256(read(update)).hexdigest(), update["id"])
-
-
-@cache
-def _slow_hash(sha256: str, salt: str) -> str:
-    """Return a hash against which a reader of the plan can try only few passwords."""
-    return hashlib.pbkdf2_hmac("sha256", sha256.encode(), salt.encode(), _ROUNDS).hex()
+    return slow_hash(hashlib.sha256(read(update)).hexdigest(), update["id"])
 
 
 def copy(session: Session, installer: Installer, *, is_trial: bool = False) -> bool:
@@ -103,7 +96,7 @@ def copy(session: Session, installer: Installer, *, is_trial: bool = False) -> b
     with _copying_session(session) as files:
 
         def is_there() -> bool:
-            return bool(files.file_size(target)) and _slow_hash(str(files.file_hash(target)), update["id"]) == expected
+            return bool(files.file_size(target)) and slow_hash(str(files.file_hash(target)), update["id"]) == expected
 
         if is_there():
             return False

@@ -45,13 +45,13 @@ def check_channel(session: WinrmSession) -> Iterator[Finding]:
     name, addresses = diagnosis.resolve(endpoint.address)
     yield name
     if not addresses:
-        yield from _skip_steps("port", "dialect", "logon")
+        yield from diagnosis.skipped_findings("port", "dialect", "logon")
         return
 
     port = diagnosis.check_port(endpoint.address, endpoint.port, "WinRM")
     yield port
     if port.result == "failed":
-        yield from _skip_steps("dialect", "logon")
+        yield from diagnosis.skipped_findings("dialect", "logon")
         return
 
     yield identify(endpoint, session.host)
@@ -113,13 +113,3 @@ def identify(endpoint: Endpoint, host: str) -> Finding:
     server = answer.headers.get("Server") or "no name"
     observation = f"{transport} status {answer.status_code} instead of WS-Management (server: {server})"
     return Finding("dialect", title, "failed", observation, _CHECK_LISTENER)
-
-
-def _skip_steps(*ids: str) -> Iterator[Finding]:
-    for check_id in ids:
-        yield Finding(
-            check_id,
-            "Protocol" if check_id == "dialect" else check_id.capitalize(),
-            "skipped",
-            "an earlier check has failed",
-        )

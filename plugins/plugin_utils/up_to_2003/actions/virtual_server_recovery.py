@@ -11,7 +11,7 @@ from ...actions.waiting.absences import give_up_host, is_given_up
 from ...exchange.directory.entries import has_service_pack
 from ...formats.cluster import STAY_ONLINE_TYPES, ServerEvent
 from ...formats.forecast import Forecast
-from ...formats.results import GroupResult, ObjectState
+from ...formats.results import GroupResult, ObjectState, online_result
 from ...formats.update import Update
 from ...hosts.caller import Expected
 from ...hosts.errors import CommandFailed, HostError, NotAnswering, Refused, WaitTimeout
@@ -73,7 +73,7 @@ def restore_virtual_server(
             before = before or after
             if after["state"] == "online":
                 is_restricted = _restrict(session, current, current.owner, update, directory, updated_nodes)
-                return {**_online_result(name, before, after, events), "changed": bool(tried_nodes) or is_restricted}
+                return online_result(name, before, after, events, changed=bool(tried_nodes) or is_restricted)
 
             if failure:
                 finder.read_failure(state, name, started)
@@ -105,7 +105,7 @@ def restore_virtual_server(
                 events += error.typed_details.pop("events", [])
                 continue
             after = {"owner": change["after"]["owner"], "state": "online"}
-            return _online_result(name, before, after, [*events, *change["events"]])
+            return online_result(name, before, after, [*events, *change["events"]], changed=True)
     except HostError as error:
         error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
         raise
@@ -209,8 +209,3 @@ def _restrict(
     except HostError as error:
         session.progress(f"{group.network_name} could not be restricted to {', '.join(nodes)}: {error.message}")
         return False
-
-
-def _online_result(name: str, before: ObjectState, after: ObjectState, events: list[ServerEvent]) -> GroupResult:
-    message = f"{name} is online on {after['owner']}."
-    return {"changed": True, "before": before, "after": after, "events": events, "msg": message}

@@ -19,7 +19,7 @@ from ....formats.cluster import ClusterFacts, ServerEvent
 from ....formats.cluster_node import NodeReport
 from ....formats.host import CLUSTER_SERVICE, Exchange
 from ....formats.incoming import read_as
-from ....formats.results import GroupResult, ObjectState
+from ....formats.results import GroupResult, ObjectState, online_result
 from ....formats.states import STABLE_STATES
 from ....formats.update import Update
 from ....hosts.caller import Expected
@@ -268,7 +268,7 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     if current.state == "online":
         # Setup may have brought the group online itself. The change record still needs the end of the outage.
         events = [{"virtual_server": name, "event": "online", "at": session.clock.now()}]
-        return _online_result(name, before, before, events, changed=False)
+        return online_result(name, before, before, events, changed=False)
 
     is_hotfix = kind_of(update).cluster55 != "in_place"
     original_node = state.find_node(first_owner) if is_hotfix and first_owner else None
@@ -287,7 +287,7 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
         error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
         raise
     after: ObjectState = {"owner": change["after"]["owner"], "state": change["after"]["state"]}
-    return _online_result(name, before, after, [*events, *change["events"]], changed=True)
+    return online_result(name, before, after, [*events, *change["events"]], changed=True)
 
 
 def _try_other_node(session: Session, name: str, tried_node: str, failure: CommandFailed, timeout: float) -> Change:
@@ -325,13 +325,6 @@ def move_offline(session: Session, name: str, node: str, timeout: float) -> list
         events += error.typed_details.get("events", [])
         session.progress(f"{name} stays where it is: {error.message}")
     return events
-
-
-def _online_result(
-    name: str, before: ObjectState, after: ObjectState, events: list[ServerEvent], *, changed: bool
-) -> GroupResult:
-    message = f"{name} is online on {after['owner']}."
-    return {"changed": changed, "before": before, "after": after, "events": events, "msg": message}
 
 
 def _state_as_text(state: str) -> str:

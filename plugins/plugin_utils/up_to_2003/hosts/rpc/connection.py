@@ -3,7 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The connection of a session of the rpc channel, with reconnects, and the code page of the host's texts."""
 
-import codecs
 import time
 from collections.abc import Callable
 from contextlib import suppress
@@ -14,7 +13,7 @@ from ....hosts import recording
 from ....hosts.addresses import format_address
 from ....hosts.clock import Clock, RehearsalClock
 from ....hosts.console import output as console
-from ....hosts.errors import ConnectionLost, DoesNotSign, HostError, ReadOnlyViolation, Refused, Unreachable, Unreadable
+from ....hosts.errors import ConnectionLost, DoesNotSign, HostError, ReadOnlyViolation, Unreachable, Unreadable
 from ....hosts.registry_fields import Key
 from ....hosts.session import Session
 from ....hosts.wait import Progress
@@ -204,14 +203,7 @@ class ConnectedSession(Session):
     # ---- text --------------------------------------------------------------------------------------------
 
     def _use_code_page(self, page: int) -> None:
-        name = "utf-8" if page == 65001 else f"cp{page}"
-        try:
-            self.encoding = codecs.lookup(name).name
-        except LookupError:
-            raise Refused(
-                f"{self.host} uses code page {page}, which is not supported",
-                remedy="set the option codepage (variable mailops_exchange_codepage), for example to 437",
-            ) from None
+        self._set_encoding(page)
         self._code_page_is_known = True
 
     def read_code_page(self) -> None:

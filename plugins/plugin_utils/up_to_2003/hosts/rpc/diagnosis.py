@@ -38,7 +38,7 @@ def check_channel(session: RpcSession) -> Iterator[Finding]:
     name, addresses = diagnosis.resolve(endpoint.address)
     yield name
     if not addresses:
-        yield from _skipped_checks("port", "logon", "dialect", "interfaces", "administrative_share")
+        yield from diagnosis.skipped_findings("port", "logon", "dialect", "interfaces", "administrative_share")
         return
 
     port = diagnosis.check_port(endpoint.address, endpoint.port or 445, "the Server service")
@@ -46,14 +46,14 @@ def check_channel(session: RpcSession) -> Iterator[Finding]:
         port = diagnosis.check_port(endpoint.address, 139, "the Server service")
     yield port
     if port.result == "failed":
-        yield from _skipped_checks("logon", "dialect", "interfaces", "administrative_share")
+        yield from diagnosis.skipped_findings("logon", "dialect", "interfaces", "administrative_share")
         return
 
     try:
         link = session.link()
     except HostError as error:
         yield diagnosis.error_finding("logon", "Logon", error)
-        yield from _skipped_checks("dialect", "interfaces", "administrative_share")
+        yield from diagnosis.skipped_findings("dialect", "interfaces", "administrative_share")
         return
     yield Finding("logon", "Logon", "ok", f"the host accepts the logon of {endpoint.user}")
 
@@ -121,13 +121,3 @@ def _check_share(link: Link) -> Finding:
     free = link.files.free_space("C:")
     free_text = "" if free is None else f", {free >> 20} MB free"
     return Finding("administrative_share", "Administrative share", "ok", f"C$ can be used{free_text}")
-
-
-def _skipped_checks(*ids: str) -> Iterator[Finding]:
-    for check_id in ids:
-        yield Finding(
-            check_id,
-            "Protocol" if check_id == "dialect" else check_id.capitalize(),
-            "skipped",
-            "an earlier check failed",
-        )
