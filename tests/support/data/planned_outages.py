@@ -7,12 +7,12 @@ from collections.abc import Iterable
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.model import Cluster, Group, Host, Model
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.rolling.clusters.routes import (
     NoRoute,
     find_route,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.levels import Level
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.least_outages import (
     Case,

@@ -11,8 +11,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.builds import first_build
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.check import CatalogueError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import (
-    CatalogueError,
     fill_command_line,
     fill_folder,
     load,

@@ -12,13 +12,14 @@ from itertools import chain, repeat
 import pytest
 import yaml
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.check import CatalogueError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_document import parse_document
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_file import (
     as_text,
     newest_guide,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_months import make_guide
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import limits
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.tests.utils.add_releases import with_releases

@@ -11,8 +11,9 @@ import yaml
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.plan.plan_content import _cover_updates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import check
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.check import CatalogueError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.hotfixes import describe_own_hotfix
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.stray_files import is_self_contained
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.hotfix_log import effective_log_path
 

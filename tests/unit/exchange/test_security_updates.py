@@ -8,11 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import (
-    CatalogueError,
-    fill_command_line,
-    load,
-)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.check import CatalogueError
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import fill_command_line, load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import product_and_cu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.security_updates import (
     builtin_entries,

@@ -13,7 +13,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.check import CatalogueError
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.medium_hashes import digest_of_medium
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package_sources import (
     packages_on_control_node,

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import (
     FOR_SP2,

@@ -9,8 +9,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import remarks_for_verdicts, runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import SETUP_AT_WORK
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
 from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain

@@ -10,13 +10,13 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.cumulative_updates import new_entry
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import is_newest, update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulative import find_upgrade_path
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.paid_updates import (
     NEEDS_CONTRACT,
     needs_contract,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import (
     CHECK_ONLY,
     OR_NEWER,

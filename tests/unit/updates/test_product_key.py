@@ -10,7 +10,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.capture.known_words import words
 from ansible_collections.mailops.exchange.plugins.plugin_utils.capture.pseudonyms import Pseudonymiser
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.check import CatalogueError
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.redaction import hide_product_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.shown_variables import without_secrets
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import scrub_strictly

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import UTC, date, datetime
 from typing import Any, Final
 
-from ...exchange.catalogue.load import CatalogueError
+from ...exchange.catalogue.check import CatalogueError
 from ...files import printable
 from ...formats.action_results import ErrorDetails
 from ...formats.incoming import WrongForm

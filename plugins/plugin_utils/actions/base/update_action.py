@@ -12,9 +12,9 @@ from ansible.errors import AnsibleError
 
 from ...exchange.catalogue import load as catalogue
 from ...exchange.catalogue.catalogue_file import refers_to_missing_file
+from ...exchange.catalogue.check import CatalogueError
 from ...exchange.catalogue.guide_file import newest_guide
 from ...exchange.catalogue.harmful import harmful
-from ...exchange.catalogue.load import CatalogueError
 from ...exchange.catalogue.modern_exchange import product_and_cu, read_installed
 from ...exchange.installer.install_checks import expected_earlier_update
 from ...formats.update import Update

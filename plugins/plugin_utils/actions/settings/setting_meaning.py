@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ...exchange.catalogue.load import CatalogueError
+from ...exchange.catalogue.check import CatalogueError
 from ...exchange.installer.package import MISSING_PACKAGE_REMEDY, missing_package_problem
 from ...files.paths import is_windows_path
 from ...gates import interfering, signed_statements

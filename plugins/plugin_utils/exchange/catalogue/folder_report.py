@@ -10,7 +10,8 @@ from pathlib import Path
 from ...files import printable
 from ...files.paths import Folders
 from ...formats.update import Update
-from .load import CatalogueError, load
+from .check import CatalogueError
+from .load import load
 
 
 @dataclass

@@ -51,16 +51,6 @@ from .package_folder import read_folder
 from .security_updates import builtin_entries as security_updates
 from .security_updates import with_defaults
 
-__all__ = [
-    "CatalogueError",
-    "builtin_updates",
-    "fill_command_line",
-    "fill_folder",
-    "load",
-    "log_path",
-    "unfold",
-]
-
 EXCHANGE_ROOT = r"C:\EXCHSRVR"
 """Folder of Exchange 5.5, until it has been read from a host."""
 _BUILTIN_TASKS = Path(__file__).parents[4] / "roles" / "update_tasks" / "tasks"

@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.docu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule, turn_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.rollback import describe_rollback
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.planner_exchange55 import (
