@@ -13,6 +13,7 @@ from ansible_collections.mailops.exchange.plugins.action import backup_due
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import WINDOWS_KEY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.registry_fields import Key
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.legacy_loader import legacy_for_setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import optimizer_by_hand
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import task_for
@@ -30,6 +31,7 @@ class Host:
 
     def __init__(self, size: int | None = None) -> None:
         self.size, self.files, self.existing_folders = size, dict[str, str](), set[str]()
+        self.run_facts = RunFacts()
 
     def registry_key(self, key: str) -> Key:
         assert key == WINDOWS_KEY
