@@ -142,8 +142,12 @@ def test_a_rerun_returns_the_interrupted_member_before_it_tests_the_other(
         rerun = lab.run()
 
     assert messages(rerun)[0]["host"] == interrupted
-    assert results(rerun) == {interrupted: "delivered", other: "stuck"}
-    assert "Check manually" not in capsys.readouterr().out
+    printed = capsys.readouterr().out
+    assert f"{interrupted}: a test message was delivered" in printed
+    assert "Check manually" not in printed
+    assert results(rerun)[other] == "stuck"
+    # The last check sends one more, which port 25 hands to the stuck member.
+    assert rerun.record["mail"][interrupted]["cannot_deliver"] == other
 
 
 @pytest.mark.release
