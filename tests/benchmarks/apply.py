@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure one real ``apply`` against the lab, and compare its counts with counts.json. ``make benchmark`` runs it.
 
-docs/development/benchmarks.md explains the figures. All but the processor time are counted by the
+docs/development/benchmarks.md explains the figures. All but processor time and memory are counted by the
 lab, or read from its clock.
 """
 
@@ -177,6 +177,7 @@ def measure(estate: dict[str, Any], folder: Path, extra: Sequence[str]) -> tuple
     return {"seconds": seconds} | {name: round(total / len(hosts), 1) for name, total in totals.items()}, [
         f"{len(hosts)} servers were updated in {hours:.1f} simulated hours.",
         f"{processor / len(hosts):.1f} processor seconds per server. Compare them only with a run at the same time.",
+        f"The largest process has needed {resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024:.0f} MB.",
     ]
 
 
