@@ -283,7 +283,7 @@ def test_a_server_that_restarts_during_the_update_of_the_next_one_is_checked_aga
         assert lab.run().outcome == "done"
 
 
-def test_the_rerun_of_an_own_play_names_a_database_that_a_later_crash_has_dismounted(tmp_path: Path) -> None:
+def test_the_rerun_of_an_own_play_stops_for_a_database_that_a_later_crash_has_dismounted(tmp_path: Path) -> None:
     hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se"}}
     databases = {"DB01": {"host": "ex1"}, "DB02": {"host": "ex1"}}
     written = complete({"update": "exchange-2026-10-su", "speed": 0, "hosts": hosts, "databases": databases})
@@ -294,7 +294,9 @@ def test_the_rerun_of_an_own_play_names_a_database_that_a_later_crash_has_dismou
         play = own_playbook(tmp_path, "exchange_mailbox_server")
         assert lab.run(play).status == 2
         lab.world.observers.remove(restart_first)
-        assert "NOT MOUNTED: DB02. Unless that is intended: Mount-Database" in last_lines(lab.run(play))
+        rerun = lab.run(play)
+        assert rerun.outcome == "refused"
+        assert "Mount-Database DB02" in last_lines(rerun)
 
 
 def test_an_updated_server_that_dies_does_not_hold_back_the_news_that_the_next_one_has_failed(tmp_path: Path) -> None:
