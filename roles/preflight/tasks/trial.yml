@@ -30,7 +30,7 @@
     - not exchange_roll_before_window | default(false) # Not in the early checks before the maintenance window
     - exchange_roll_facts.exchange is defined # The server could be read.
 
-- name: Note which servers have the Exchange Management Shell
+- name: Note which servers have the Exchange Management Shell # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     exchange_roll_shell_servers: "{{ exchange_roll_survey.shells }}"
   run_once: true
