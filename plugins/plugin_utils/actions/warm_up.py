@@ -15,9 +15,13 @@ from types import SimpleNamespace
 
 from ansible.plugins.loader import connection_loader, filter_loader, lookup_loader, shell_loader, test_loader
 
+from ..ansible_internals import keep_filters, template_environment_class
+from ..cmdlets import result_fields
 from ..exchange.catalogue import load as catalogue
+from ..hosts import registry_fields, wmi_fields
 from ..hosts.run_folder import RunFacts
 from .ansible_config import temporary_folder
+from .compiled_templates import reuse_compiled_templates
 from .logon.kerberos import load_kerberos_configuration
 
 RPC_IS_USED = "a host has the connection rpc"
@@ -65,7 +69,8 @@ def _load_common_parts() -> None:
     with suppress(Exception):
         load_kerberos_configuration()
     connection_loader.get("mailops.exchange.winrm", class_only=True)
-    filter_loader.get("mailops.exchange.setting")
+    keep_filters(filter_loader)
+    reuse_compiled_templates(template_environment_class())
     test_loader.get("failed")
     lookup_loader.get("ansible.builtin.vars", class_only=True)
     shell_loader.get("ansible.builtin.sh", class_only=True)
@@ -77,5 +82,7 @@ def _load_common_parts() -> None:
 
         Cipher(algorithms.AES(bytes(16)), modes.CBC(bytes(16))).encryptor()
     catalogue.builtin_updates()
+    for table in (registry_fields, result_fields, wmi_fields):
+        table.fields()
     # For a loop without items, Ansible reads the stack. The first reading resolves the paths of all modules.
     inspect.stack()
