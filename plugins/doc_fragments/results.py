@@ -95,3 +95,19 @@ progress:
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 """
+
+    STEP = r"""
+step:
+  description: Keys of O(step) for the change record.
+  returned: when O(step) is specified
+  type: dict
+  sample:
+    index: 5
+    host: n2
+    cluster: mail
+    step: install_update
+    object: exchange2003-sp2
+    phase: update
+    unpredictable: false
+    reason: The server has service pack 1.
+"""

@@ -147,6 +147,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -207,17 +209,4 @@ after:
   type: dict
   sample:
     exported: true
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 4
-    host: mbx1
-    cluster: null
-    step: export_schema_maps
-    object: mbx1
-    phase: prepare
-    unpredictable: false
-    reason: The export allows the maps to be restored.
 """

@@ -98,6 +98,7 @@ extends_documentation_fragment:
   - mailops.exchange.results.TROUBLE
   - mailops.exchange.results.COMMAND
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -130,17 +131,4 @@ left:
   type: list
   elements: str
   sample: []
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 4
-    host: n2
-    cluster: mail
-    step: move_group
-    object: EVS1
-    phase: free
-    unpredictable: false
-    reason: A node is updated only while it owns no group.
 """

@@ -97,6 +97,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -200,17 +202,4 @@ after:
   sample:
     owner: N2
     state: online
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 14
-    host: n2
-    cluster: mail
-    step: verify_virtual_server
-    object: EVS1
-    phase: bring_over
-    unpredictable: false
-    reason: Users have their mail again before anything else begins.
 """

@@ -70,6 +70,7 @@ RETURN = r"""
 extends_documentation_fragment:
   - mailops.exchange.results.COMMAND
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -101,17 +102,4 @@ events:
 progress:
   sample:
     - "waiting for the possible owners of Exchange System Attendant (EVS1) to change: 30 s of at most 5 min"
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 12
-    host: n2
-    cluster: mail
-    step: limit_owners
-    object: EVS1
-    phase: bring_over
-    unpredictable: false
-    reason: 'Upgraded, it comes online on updated nodes only: the cluster must not try another one.'
 """

@@ -97,6 +97,7 @@ extends_documentation_fragment:
   - mailops.exchange.results.TROUBLE
   - mailops.exchange.results.COMMAND
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -136,17 +137,4 @@ left:
   type: list
   elements: str
   sample: []
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 9
-    host: n2
-    cluster: mail
-    step: take_offline
-    object: EVS1
-    phase: bring_over
-    unpredictable: false
-    reason: EVS1 leaves N1, which is updated next.
 """

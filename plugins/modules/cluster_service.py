@@ -97,6 +97,7 @@ RETURN = r"""
 extends_documentation_fragment:
   - mailops.exchange.results.COMMAND
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -136,17 +137,4 @@ events:
     - virtual_server: EVS1
       event: offline
       at: 1795381462.5
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 4
-    host: n2
-    cluster: mail
-    step: stop_cluster_service
-    object: N2
-    phase: update
-    unpredictable: false
-    reason: It must be stopped during the installation.
 """

@@ -93,6 +93,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -119,18 +121,6 @@ due:
   type: list
   elements: str
   sample: []
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 2
-    host: ex1
-    cluster: DAG1
-    step: note_databases
-    object: DAG1
-    phase: prepare
-    unpredictable: false
 progress:
   description: Progress messages of the task.
   returned: on failure, after a change

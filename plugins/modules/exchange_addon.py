@@ -129,6 +129,7 @@ extends_documentation_fragment:
   - mailops.exchange.call
   - mailops.exchange.results.COMMAND
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -182,17 +183,4 @@ output:
 progress:
   sample:
     - "waiting for service MSExchangeDS to stop: 30 s of at most 30 min"
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 4
-    host: mbx1
-    cluster: null
-    step: update_addon
-    object: mailbox_manager
-    phase: update
-    unpredictable: false
-    reason: The service pack does not touch it.
 """

@@ -30,16 +30,6 @@ options:
         the file name is taken from the catalogue.
       - Defaults to C(package.path) in the catalogue. This option cannot be used with more than one update.
     type: str
-  verify:
-    description:
-      - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue. V(size) compares only
-        its size, for hosts that cannot compute a hash. Without a hash in the catalogue, V(hash) leaves the choice to
-        C(package.verify).
-      - By default C(mailops_exchange_verify_package), if that is set. Otherwise C(package.verify) in the catalogue.
-    type: str
-    choices:
-      - hash
-      - size
   expect:
     description:
       - Version that the host must have. With O(step), it defaults to the version after that step.
@@ -114,6 +104,7 @@ extends_documentation_fragment:
   - mailops.exchange.update.CATALOGUE
   - mailops.exchange.reach
   - mailops.exchange.step
+  - mailops.exchange.update.VERIFY
 notes:
   - The module also works on Windows NT 4.0, Windows 2000 and Windows Server 2003, which have neither Python nor a
     usable PowerShell. It reads the registry, the service manager and WMI.
@@ -167,6 +158,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -546,17 +539,4 @@ after:
   type: dict
   sample:
     service_pack: 2
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 8
-    host: n2
-    cluster: mail
-    step: verify_host
-    object: n2
-    phase: update
-    unpredictable: false
-    reason: The server has to report the new build.
 """

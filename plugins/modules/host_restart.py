@@ -148,6 +148,7 @@ RETURN = r"""
 extends_documentation_fragment:
   - mailops.exchange.results.COMMAND
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -184,17 +185,4 @@ due:
   elements: str
   sample:
     - "ex1: A scheduled restart or shutdown was cancelled, to restart the server at once."
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 6
-    host: n2
-    cluster: mail
-    step: restart_host
-    object: n2
-    phase: update
-    unpredictable: true
-    reason: Only if the installer requests it.
 """

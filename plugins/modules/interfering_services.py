@@ -126,6 +126,7 @@ RETURN = r"""
 extends_documentation_fragment:
   - mailops.exchange.results.COMMAND
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -153,17 +154,4 @@ output:
 progress:
   sample:
     - "waiting for service SNMP to stop: 30 s of at most 5 min"
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 4
-    host: mbx1
-    cluster: null
-    step: stop_services
-    object: mbx1
-    phase: update
-    unpredictable: false
-    reason: SNMP keeps performance libraries in use.
 """

@@ -96,6 +96,7 @@ RETURN = r"""
 extends_documentation_fragment:
   - mailops.exchange.results.COMMAND
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -123,17 +124,4 @@ seconds:
   returned: when Network Load Balancing was read
   type: int
   sample: 185
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 2
-    host: fe1
-    cluster: null
-    step: leave_rotation
-    object: web
-    phase: leave
-    unpredictable: false
-    reason: Any other pool members serve the users while this server is updated.
 """

@@ -211,6 +211,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ---
+extends_documentation_fragment:
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -277,19 +279,6 @@ lifted:
   elements: str
   sample:
     - Monitoring
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 2
-    host: fe1
-    cluster: null
-    step: leave_rotation
-    object: web
-    phase: leave
-    unpredictable: false
-    reason: Any other pool members serve the users while this server is updated.
 rule:
   description: Name of the rule that blocks maintenance mode. If several rules apply, this is the first.
   returned: on failure, when the DAG cannot spare the server

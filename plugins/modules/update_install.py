@@ -21,16 +21,6 @@ options:
         the file name is taken from the catalogue.
       - Defaults to C(package.path) in the catalogue.
     type: str
-  verify:
-    description:
-      - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue. V(size) compares only
-        its size, for hosts that cannot compute a hash. Without a hash in the catalogue, V(hash) leaves the choice to
-        C(package.verify).
-      - By default C(mailops_exchange_verify_package), if that is set. Otherwise C(package.verify) in the catalogue.
-    type: str
-    choices:
-      - hash
-      - size
 
   state:
     description:
@@ -150,7 +140,9 @@ extends_documentation_fragment:
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.call
   - mailops.exchange.update
+  - mailops.exchange.update.CATALOGUE
   - mailops.exchange.step
+  - mailops.exchange.update.VERIFY
 notes:
   - M(mailops.exchange.update_package) copies the package beforehand. The exit code, the log and the installed version
     decide the result.
@@ -295,6 +287,7 @@ RETURN = r"""
 extends_documentation_fragment:
   - mailops.exchange.call
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -532,17 +525,4 @@ output:
   returned: when a command fails
   type: str
   sample: "ERROR: The parameter is incorrect."
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 5
-    host: n2
-    cluster: mail
-    step: install_update
-    object: exchange2003-sp2
-    phase: update
-    unpredictable: false
-    reason: The server has service pack 1.
 """

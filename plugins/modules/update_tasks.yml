@@ -42,6 +42,7 @@ DOCUMENTATION:
     - mailops.exchange.attributes
     - mailops.exchange.attributes.CHANGES
     - mailops.exchange.update
+    - mailops.exchange.update.CATALOGUE
     - mailops.exchange.step
   author:
     - the mailops.exchange contributors (@mailops-exchange)

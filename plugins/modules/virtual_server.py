@@ -309,6 +309,7 @@ extends_documentation_fragment:
   - mailops.exchange.results.TROUBLE
   - mailops.exchange.results.COMMAND
   - mailops.exchange.results.PROGRESS
+  - mailops.exchange.results.STEP
 msg:
   description: A one-sentence summary of the result.
   returned: always
@@ -361,17 +362,4 @@ exit_code:
   returned: with O(state=upgraded)
   type: int
   sample: 0
-step:
-  description: Keys of O(step) for the change record.
-  returned: when O(step) is specified
-  type: dict
-  sample:
-    index: 11
-    host: n2
-    cluster: mail
-    step: upgrade_virtual_server
-    object: EVS1
-    phase: bring_over
-    unpredictable: false
-    reason: N2 is newer than EVS1; only the upgraded virtual server comes online there.
 """
