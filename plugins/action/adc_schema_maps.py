@@ -8,9 +8,6 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from ansible.utils.vars import load_extra_vars
-
-from ..plugin_utils.actions.awx import awx_variable
 from ..plugin_utils.actions.base.action import ControlAction
 from ..plugin_utils.actions.base.results import format_epoch
 from ..plugin_utils.actions.folders import record_folder
@@ -111,7 +108,7 @@ class ActionModule(ControlAction):
 
         (policy, before), is_trusted = _read_export(export_file)
         # Other jobs of AWX usually have the same user and the same folder.
-        is_trusted = is_trusted and not awx_variable(load_extra_vars(self._loader), "job_id")
+        is_trusted = is_trusted and not self._is_awx_job
         differences = schema_maps.differences(before, schema_maps.read_maps(Directory(**options["directory"]))[1])
         if not differences:
             reference = (

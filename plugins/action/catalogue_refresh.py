@@ -21,7 +21,6 @@ from ..plugin_utils.hosts import rehearsal
 from ..plugin_utils.hosts.errors import Refused
 from ..plugin_utils.updates.guide import Guide
 from ..plugin_utils.updates.versions import build_numbers
-from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
 
 _OTHER_FILE_REMEDY = "Specify another file in catalogue_file, or delete this one."
 
@@ -62,7 +61,7 @@ class ActionModule(ControlAction):
             message,
             "It counts if it is listed in mailops_exchange_catalogue.",
         ]
-        self._show("\n".join(wrap_text(line, self._page_width(DEFAULT_WIDTH)) for line in lines))
+        self._show_wrapped(*lines)
 
         result: dict[str, Any] = {"changed": new != old, "msg": message}
         if new.unclear:

@@ -19,7 +19,6 @@ from ..plugin_utils.hosts.errors import Refused
 from ..plugin_utils.readiness.stored_confirmations import confirm_now
 from ..plugin_utils.settings.statement_text import EXPIRING_CHECKS, VOUCHES_FOR, is_placeholder
 from ..plugin_utils.settings.update_keys import article_number, is_newest, split_names, update_keys
-from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
 
 _USAGE = (
     """Write -e update=KB5999901 or -e backup=system_state, and -e "who='YOUR NAME'","""
@@ -61,7 +60,7 @@ class ActionModule(UpdateAction):
         ]
         lines.append("Next, see whether anything else is missing. Add your usual options, such as -k:")
         lines.append("  ansible-playbook mailops.exchange.ready")
-        self._show(wrap_text("\n".join(lines), self._page_width(DEFAULT_WIDTH)))
+        self._show_wrapped(*lines)
         return {"changed": changed, "msg": " ".join(line.strip() for line in lines)}
 
 

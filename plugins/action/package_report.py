@@ -9,7 +9,6 @@ from ..plugin_utils.actions.base.action import ControlAction
 from ..plugin_utils.actions.folders import control_file, folders
 from ..plugin_utils.exchange.catalogue.folder_report import examine_folders
 from ..plugin_utils.hosts.errors import Refused, sentence
-from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
 
 
 class ActionModule(ControlAction):
@@ -20,7 +19,7 @@ class ActionModule(ControlAction):
         sources = [control_file(source.strip(), "package_sources") for source in options["sources"]]
         report = examine_folders(sources, folders())
         if lines := report.lines():
-            self._show(wrap_text("\n".join(lines), self._page_width(DEFAULT_WIDTH)))
+            self._show_wrapped(*lines)
         if report.refused:
             problems = [sentence(problem) for problem, _remedy in report.refused]
             remedies = dict.fromkeys(remedy for _problem, remedy in report.refused)

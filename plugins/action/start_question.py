@@ -38,7 +38,6 @@ from ..plugin_utils.run.start_question import Question
 from ..plugin_utils.settings.statement_text import EXPIRING_CHECKS
 from ..plugin_utils.timer import run_folder
 from ..plugin_utils.wording.lists import summarise_names
-from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
 
 
 class ActionModule(ControlAction):
@@ -90,7 +89,7 @@ class ActionModule(ControlAction):
             if backups := dict.fromkeys(row["id"] for row in failing if row["id"] in EXPIRING_CHECKS):
                 verdict = replace(verdict, details=[*verdict.details, describe(step_to_confirm(list(backups), []))])
             return self._ask_first(verdict, hosts, options)
-        self._show(wrap_text(verdict.summary, self._page_width(DEFAULT_WIDTH)))
+        self._show_wrapped(verdict.summary)
         return {"msg": "The run waits for its maintenance window."}
 
     def _before_start(self, options: dict[str, Any]) -> dict[str, Any]:
@@ -119,7 +118,7 @@ class ActionModule(ControlAction):
 
         if options["confirmed"]:
             _is_new, lines = store_confirmations(stored_confirmations.parse(options["confirmed"]), check_mode=False)
-            self._show(wrap_text("\n".join(lines), self._page_width(DEFAULT_WIDTH)))
+            self._show_wrapped(*lines)
         return {"msg": "The update may start."}
 
     def _before_wave(self, options: dict[str, Any]) -> dict[str, Any]:

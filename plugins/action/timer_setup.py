@@ -30,7 +30,7 @@ from ..plugin_utils.timer.generated_files import read_existing, refuse_foreign
 from ..plugin_utils.timer.schedule import Schedule, make_schedule
 from ..plugin_utils.timer.service import service_unit
 from ..plugin_utils.timer.site_variables import CATALOGUE, END, OVERRIDES, PASSWORD, START, UPDATE, OwnVariable
-from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
+from ..plugin_utils.wording.wrapping import wrap_text
 
 _OTHER_PASSWORDS = (
     "ansible_ssh_pass",
@@ -176,7 +176,7 @@ class ActionModule(ControlAction):
 
     def _finish(self, lines: Sequence[str], changes: Sequence[WantedFile], script: str = "") -> dict[str, Any]:
         """Show the page, with the command for root at its end if there is a script, and return the result."""
-        page = [wrap_text(line, self._page_width(DEFAULT_WIDTH)) for line in lines]
+        page = [wrap_text(line, self._page_width()) for line in lines]
         command = ""
         if self._task.check_mode:
             page.append("Check mode: no file was changed, and no mail was sent.")

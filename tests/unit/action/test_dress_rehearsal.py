@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import dress_rehearsal
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base import action as base_action
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, two_nodes
@@ -73,7 +74,7 @@ def test_in_a_job_of_awx_the_output_ends_with_what_is_to_be_approved(
     given = {"plan": plan, "schedule": make_schedule(plan, {}), "start_after": "2026-01-10 22:00+01:00"}
     played(**given)
     assert "TO BE APPROVED" not in capsys.readouterr().out
-    monkeypatch.setattr(dress_rehearsal, "load_extra_vars", lambda loader: {"awx_job_id": 7})
+    monkeypatch.setattr(base_action, "load_extra_vars", lambda loader: {"awx_job_id": 7})
     played(**given, stop_after="2099-01-11 04:00+01:00")
     request = capsys.readouterr().out.partition("TO BE APPROVED")[2]
     assert "Start: 2026-01-10 22:00+01:00" in request
@@ -88,7 +89,7 @@ def test_the_approver_is_warned_if_a_required_rehearsal_failed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], played: Any, outcome: str
 ) -> None:
     (tmp_path / "lab/__main__.py").write_text(LAB.replace('"done"', repr(outcome)))
-    monkeypatch.setattr(dress_rehearsal, "load_extra_vars", lambda loader: {"awx_job_id": 7})
+    monkeypatch.setattr(base_action, "load_extra_vars", lambda loader: {"awx_job_id": 7})
     plan = make_plan(two_nodes().estate(), [SP2], {})
     played(plan=plan, schedule=make_schedule(plan, {}), rehearsed=True)
     assert ("WILL NOT START" in capsys.readouterr().out) is (outcome == "failed")

@@ -11,8 +11,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action import adc_schema_maps
 from ansible_collections.mailops.exchange.plugins.action.adc_schema_maps import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base import action as base_action
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import (
     Directory,
     DirectoryError,
@@ -132,7 +132,7 @@ def test_an_export_that_others_could_have_written_is_not_recommended(
     policy[ONE] = ["another"]
     assert "ldapmodify" in way()
     # In AWX all jobs can write to the folder, mostly as the same user.
-    monkeypatch.setattr(adc_schema_maps, "load_extra_vars", lambda loader: {"awx_job_id": 7})
+    monkeypatch.setattr(base_action, "load_extra_vars", lambda loader: {"awx_job_id": 7})
     assert "ldapmodify" not in way()
 
 

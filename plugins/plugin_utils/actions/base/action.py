@@ -44,7 +44,7 @@ from ...settings.spec import PREFIX, settings
 from ...wording.advice import advising
 from ...wording.follow_up_tasks import follow_up_keys
 from ...wording.repeated_parts import not_reachable
-from ...wording.wrapping import terminal_width, wrap_text
+from ...wording.wrapping import DEFAULT_WIDTH, terminal_width, wrap_text
 from ..awx import awx_variable
 from ..awx_events import Page, split_output_into_events
 from ..delegation import SettingSource, with_server_settings
@@ -466,11 +466,15 @@ class ControlAction(ActionBase):
         return bool(getattr(self._task, "run_once", False)) and not self._requires_connection
 
     @property
+    def _is_awx_job(self) -> bool:
+        return bool(awx_variable(load_extra_vars(self._loader), "job_id"))
+
+    @property
     def _shows_everything(self) -> bool:
         """True with -v, and in a job of AWX, whose readers cannot rerun it with -v or open the HTML pages."""
-        return bool(display.verbosity or awx_variable(load_extra_vars(self._loader), "job_id"))
+        return bool(display.verbosity or self._is_awx_job)
 
-    def _page_width(self, wanted: int) -> int:
+    def _page_width(self, wanted: int = DEFAULT_WIDTH) -> int:
         """Return the wanted width of a page, or the width of the terminal if that is smaller."""
         return min(wanted, WIDTH or wanted)
 
@@ -483,6 +487,10 @@ class ControlAction(ActionBase):
         public_pieces = [(host, str(hide(text, self._secrets))) for host, text in with_hosts]
         public_pieces[-1] = public_pieces[-1][0], public_pieces[-1][1].rstrip()
         show(display, Page.of([(public_pieces[0][0], f"\n{public_pieces[0][1]}"), *public_pieces[1:]]))
+
+    def _show_wrapped(self, *lines: str, width: int = DEFAULT_WIDTH, hang: int = 2) -> None:
+        """Show a page of lines, and wrap the long ones. ``hang``: see ``wrap_text``."""
+        self._show(wrap_text("\n".join(lines), self._page_width(width), hang))
 
     def _failure(self, error: Exception, *, changed: bool) -> dict[str, Any]:
         """Return the result of a task that failed for a known reason."""
