@@ -6,8 +6,8 @@
 from collections.abc import Mapping
 from typing import Any
 
-from ..plugin_utils.actions.base.action import HostAction, Session, display
-from ..plugin_utils.actions.cmdlets import order_shell_servers, shell_for
+from ..plugin_utils.actions.base.action import HostAction, Session
+from ..plugin_utils.actions.cmdlets import shell_for
 from ..plugin_utils.actions.logon import account_options
 from ..plugin_utils.cmdlets.shell import ExchangeShell
 from ..plugin_utils.dag.state import BLOCKED, Dag
@@ -29,8 +29,7 @@ class ActionModule(HostAction):
         """Save the member's own policy before it is changed, and forget it after it is restored."""
         member = short(computer_name(session))
         saved = read_entry(session, DELIVERY_BLOCK) or {}
-        shell_options = {**options, "servers": order_shell_servers(options["servers"], self._address, session.host)}
-        with shell_for(session, shell_options, display.vvv) as shell:
+        with shell_for(session, options, self._address, session.host) as shell:
             all_dags = (Dag.read(name, facts) for name, facts in dags.read_dags(shell).items())
             dag = next((dag for dag in all_dags if member in dag.members), None)
             if dag is None:

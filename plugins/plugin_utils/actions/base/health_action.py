@@ -20,9 +20,9 @@ from ...updates.kinds import kind_of
 from ...updates.store_rules import ListedStores
 from ...wording.names import is_among
 from ...wording.servers import short
-from ..cmdlets import order_shell_servers, shell_for
+from ..cmdlets import shell_for
 from ..logon import account_options
-from .action import Session, display
+from .action import Session
 from .front_end_action import FrontEndAction
 
 _PLAN = "exchange_roll_plan"
@@ -46,8 +46,7 @@ class HealthAction(FrontEndAction):
                 check.stops_stores = check.stores.are_clustered or not self._has_only_windows_updates()
             yield check
             return
-        shell_options = {**options, "servers": order_shell_servers(options["servers"], name, self._address)}
-        with shell_for(session, shell_options, display.vvv) as shell:
+        with shell_for(session, options, name, self._address) as shell:
             yield HealthCheck(session, shell, name, without_brackets(self._address), options["web_port"])
 
     def cluster_of(self, computer: str) -> ClusterFacts | None:

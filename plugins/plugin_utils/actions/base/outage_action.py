@@ -18,12 +18,12 @@ from ...exchange.servers.exchange_info import read_exchange
 from ...hosts.errors import Refused
 from ...legacy_loader import legacy_for_host
 from ...settings import server_names
-from ..cmdlets import order_shell_servers, shell_for
+from ..cmdlets import shell_for
 from ..folders import with_ca_file
 from ..logon import account_options
 from ..settings.setting_defaults import apply_setting_defaults, read_setting
 from ..shell_defaults import shell_defaults
-from .action import Session, display
+from .action import Session
 from .arguments import drop_empty_strings, validate_arguments
 from .results import plain
 from .server_name_action import ServerNameAction
@@ -113,8 +113,7 @@ class OutageAction(ServerNameAction):
         account_options.complete_account_options(options, account_options.SHELL, self.own_account())
         if options["password"]:
             self._keep_secret([options["password"]])
-        options["servers"] = order_shell_servers(options["servers"], session.host, self._address)
-        return shell_for(session, options, display.vvv)
+        return shell_for(session, options, session.host, self._address)
 
     def _read_shell_options(self) -> dict[str, Any]:
         """Return the options from the play's ``module_defaults``, from the collection's role, or from the setting."""
