@@ -10,10 +10,10 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from ansible import context
 from ansible.utils.vars import load_extra_vars
 
 from ..plugin_utils.actions.base.action import ControlAction
+from ..plugin_utils.actions.logon.password_prompt import is_prompted
 from ..plugin_utils.actions.settings.setting_variables import place_of
 from ..plugin_utils.actions.settings.variable_sources import VariableSources
 from ..plugin_utils.actions.timer import timer_context, timer_questions
@@ -220,7 +220,7 @@ class ActionModule(ControlAction):
     def _new_password(self, own: OwnVariable) -> str:
         """Return the password to store, or an empty text if all servers have a logon. Raises Refused."""
         password = ""
-        if context.CLIARGS.get("ask_pass") or context.CLIARGS.get("connection_password_file"):
+        if is_prompted():
             # Ansible replaces the typed password with one that the inventory has for all hosts.
             for name, value in self._task_variables["hostvars"].raw_get("localhost").items():
                 if name in (PASSWORD, *_OTHER_PASSWORDS):

@@ -11,6 +11,7 @@ their data [V, awx/api/serializers.py, awx/main/tasks/callback.py]. On a termina
 import multiprocessing
 import time
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from functools import wraps
 from threading import Thread
 from typing import Any
@@ -88,7 +89,7 @@ def split_output_into_events(display: Display) -> None:
         pieces = getattr(msg, "pieces", None) or (("", msg),)
         with context.display_lock:
             for number, (host, part) in enumerate(events(pieces, _COLOUR_LENGTH if coloured else 0)):
-                with _EventContext(context, host, follows=number > 0):
+                with _event_context(context, host, follows=number > 0):
                     show(part, *args, **kwargs)
 
     vars(display_in_events)["in_events"] = True
@@ -97,26 +98,20 @@ def split_output_into_events(display: Display) -> None:
         Thread(target=keep_alive.run, daemon=True).start()
 
 
-class _EventContext:
-    """Context of an event with a host. Output after the first part of a task's result gets an event of its own."""
-
-    def __init__(self, context: Any, host: str, *, follows: bool) -> None:
-        self._context = context
-        self._host = host
-        self._follows = follows
-        self._before: dict[str, Any] = {}
-
-    def __enter__(self) -> None:
-        local = self._context.get_local()
-        changed: dict[str, Any] = {name: None for name in _EVENT_KEYS if self._follows and local.get("uuid")}
-        if self._host and not local.get("uuid"):
-            changed["host"] = self._host
-        self._before = {name: local.get(name) for name in changed}
-        self._context.add_local(**changed)
-
-    def __exit__(self, *unused: object) -> None:
-        self._context.remove_local(**self._before)
-        self._context.add_local(**{name: value for name, value in self._before.items() if value is not None})
+@contextmanager
+def _event_context(context: Any, host: str, *, follows: bool) -> Iterator[None]:
+    """Give an event its host. Output after the first part of a task's result gets an event of its own."""
+    local = context.get_local()
+    changed: dict[str, Any] = {name: None for name in _EVENT_KEYS if follows and local.get("uuid")}
+    if host and not local.get("uuid"):
+        changed["host"] = host
+    before = {name: local.get(name) for name in changed}
+    context.add_local(**changed)
+    try:
+        yield
+    finally:
+        context.remove_local(**before)
+        context.add_local(**{name: value for name, value in before.items() if value is not None})
 
 
 def events(pieces: Iterable[tuple[str, str]], colour_length: int) -> Iterator[tuple[str, str]]:

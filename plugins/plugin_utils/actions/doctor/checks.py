@@ -28,6 +28,7 @@ from ...formats.update import Update
 from ...gates.disks import USUAL_LOG_FOLDERS
 from ...gates.machine import describe_failed_trial, missing_exchange_role
 from ...gates.update_requirements import CONTENT_FILTER, GRANT_ORGANIZATION_RIGHT, service_pack_conditions
+from ...hosts.accounts import domain_of
 from ...hosts.diagnosis import Finding, error_finding
 from ...hosts.errors import NO_LOGON, HostError, NotTried, PasswordRefused, ReadOnlyViolation, sentence
 from ...hosts.host_checks import examine
@@ -487,7 +488,7 @@ def check_setup_logon(
     ``needs_role``: it is the account of the connection, and would run Setup of Exchange 2003 or earlier.
     """
     title = "Setup logon"
-    if not options or not options.get("uri") or not account or not password or not _is_domain_account(account):
+    if not options or not options.get("uri") or not account or not password or not domain_of(account):
         remedy = (
             "Set mailops_exchange_directory, mailops_exchange_setup_user (DOMAIN\\name) and "
             "mailops_exchange_setup_password."
@@ -546,10 +547,6 @@ def _check_organization_right(
         f"it is unknown whether {account} can create the object {CONTENT_FILTER}",
         GRANT_ORGANIZATION_RIGHT,
     )
-
-
-def _is_domain_account(account: str) -> bool:
-    return (account.rpartition("\\")[0] or account.partition("@")[2]) not in ("", ".")
 
 
 def _import_problem(module: str) -> str:
