@@ -85,7 +85,7 @@ from .arguments import (
 from .results import (
     EXPECTED_ERRORS,
     Times,
-    failure,
+    failed_with,
     hide,
     plain,
     predict_task,
@@ -198,7 +198,7 @@ class ControlAction(ActionBase):
         task_arguments, alias_warnings = resolve_aliases(self.aliases, self._task.args)
         arguments, setting_mistakes = self._complete_arguments(task_arguments)
         if setting_mistakes:
-            return failure({"changed": False}, "Some settings are wrong", setting_mistakes)
+            return {"changed": False, **failed_with("Some settings are wrong", setting_mistakes)}
 
         validated, errors = validate_arguments(self.spec, arguments, self.rules)
         if errors:
@@ -345,7 +345,7 @@ class ControlAction(ActionBase):
             mistakes = [{"what": str(hide(error, secrets)), "remedy": remedy} for error in errors]
         place = self._task.get_path()
         task = f"{self._task.action} ({place})" if place else self._task.action
-        return failure({"changed": False}, f"{task} cannot run as written", mistakes)
+        return {"changed": False, **failed_with(f"{task} cannot run as written", mistakes)}
 
     def _known_secrets(self, options: dict[str, Any]) -> Iterator[str]:
         yield from find_secrets(self.spec, options)

@@ -66,11 +66,6 @@ def plain(value: Any) -> Any:
     raise TypeError(f"{type(value).__name__} is no JSON type")
 
 
-def failure(result: Mapping[str, Any], heading: str, problems: Sequence[Mapping[str, str]]) -> dict[str, Any]:
-    """Return the result as a failed one. Its message is the heading, followed by all problems."""
-    return {**result, **failed_with(heading, problems)}
-
-
 def failed_with(heading: str, problems: Sequence[Mapping[str, str]]) -> Result:
     """Return the keys of a failure: ``heading`` followed by all problems, and each remedy once.
 

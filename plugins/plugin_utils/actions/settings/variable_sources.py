@@ -41,11 +41,6 @@ class VariableSources:
             )
         self.folder = self._inventory_folders[0] / "group_vars" / group
 
-    @property
-    def servers(self) -> list[str]:
-        """The names of the servers."""
-        return [server.name for server in self._servers]
-
     def read(self, name: str, *, stronger_names: Sequence[str] = ()) -> OwnVariable:
         """Return a variable without the timer's files. ``stronger_names``: variables that are used in its place."""
         definitions: dict[str, Definition | None] = {}
