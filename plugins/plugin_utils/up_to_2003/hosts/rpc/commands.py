@@ -27,7 +27,7 @@ import re
 import secrets
 import socket
 import zlib
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
 from ....hosts.console import output as console
 from ....hosts.errors import CommandFailed, ConnectionLost, HostError, Unreachable, WaitTimeout
@@ -39,6 +39,7 @@ from . import folder_acl
 from . import services as rpc_services
 from .smb import Broken
 from .smb_errors import RpcFailed, SmbFailed
+lazy from ....hosts.session import _Call
 lazy from .connection import ConnectedSession
 lazy from .link import Link
 
@@ -77,26 +78,14 @@ def command_line(path: str, output_file: str) -> str:
 class Run:
     """One run of one or more command lines."""
 
-    def __init__(
-        self,
-        session: ConnectedSession,
-        lines: Sequence[str],
-        *,
-        changes: bool,
-        timeout: float,
-        shown: str,
-        meanwhile: Callable[[], None] | None = None,
-    ) -> None:
+    def __init__(self, session: ConnectedSession, lines: Sequence[str], call: _Call) -> None:
         """Prepare the run; nothing is sent yet. Several ``lines`` run one after the other, each with its own exit code.
 
-        ``meanwhile`` is called at each check while they run.
+        ``call.meanwhile`` is called at each check while they run.
         """
         self._session = session
         self._lines = lines
-        self._changes = changes
-        self._timeout = timeout
-        self._shown = shown
-        self._meanwhile = meanwhile
+        self._call = call
         self.token = f"m{control_node_id()}-{os.getpid()}-{secrets.token_hex(4)}"
         self._root = session.run_path(FOLDER)
         self.folder = f"{self._root}\\{self.token}"
@@ -123,9 +112,9 @@ class Run:
 
             self._start()
             self._wait()
-            return self._session.attempt(self._read_output, tries=3)
+            return self._session.attempt(self._read_output)
         except Unreachable as error:
-            if self._may_have_started and self._changes:
+            if self._may_have_started and self._call.changes:
                 raise ConnectionLost(error.message, remedy=error.remedy, **error.details) from None
             self._session.mutated = mutated
             raise
@@ -186,7 +175,7 @@ class Run:
             link = session.link()
             self._may_have_started = True
             self._may_clean_up = False
-            session.mutated = session.mutated or self._changes
+            session.mutated = session.mutated or self._call.changes
             try:
                 rpc_services.start(link.pipes, PREFIX + self.token, session.clock.sleep)
             except Broken as error:
@@ -209,7 +198,7 @@ class Run:
         started = session.clock.now()
         pause = _FIRST_PAUSE_SECONDS
         while True:
-            if session.attempt(lambda link: link.files.entry(self._path("go.txt")), tries=3) is None:
+            if session.attempt(lambda link: link.files.entry(self._path("go.txt"))) is None:
                 return True
             if session.clock.now() - started > _START_SECONDS / 3:
                 return False
@@ -218,12 +207,12 @@ class Run:
 
     def _cancel_start(self) -> bool:
         """Rename ``go.txt``, so that the lines cannot start later. Return False if they have already started."""
-        if self._session.attempt(lambda link: link.files.rename(self._path("go.txt"), self._path("off.txt")), tries=3):
+        if self._session.attempt(lambda link: link.files.rename(self._path("go.txt"), self._path("off.txt"))):
             self._may_have_started = False
             self._may_clean_up = True
             return True
         # An earlier attempt may have renamed the file, but its response was lost.
-        was_cancelled = self._session.attempt(lambda link: link.files.entry(self._path("off.txt")), tries=3) is not None
+        was_cancelled = self._session.attempt(lambda link: link.files.entry(self._path("off.txt"))) is not None
         self._may_have_started = not was_cancelled
         self._may_clean_up = was_cancelled
         return was_cancelled
@@ -262,19 +251,20 @@ class Run:
                 if readings_without_process > 2:
                     self._may_clean_up = True
                     raise ConnectionLost(
-                        f"a command on {session.host} was interrupted, perhaps by a restart: {self._shown[:200]}",
+                        f"a command on {session.host} was interrupted, perhaps by a restart: {self._call.shown[:200]}",
                         remedy="check the state of the host",
                     )
             else:
                 readings_without_process = 0
 
-            if self._meanwhile is not None:
-                self._meanwhile()
+            if self._call.meanwhile is not None:
+                self._call.meanwhile()
             elapsed = clock.now() - started
-            if elapsed > self._timeout and session.real_time() - real_start >= min(self._timeout, _REAL_GRACE_SECONDS):
+            timeout = self._call.timeout
+            if elapsed > timeout and session.real_time() - real_start >= min(timeout, _REAL_GRACE_SECONDS):
                 raise WaitTimeout(
-                    f"a command on {session.host} did not finish within {format_wait(self._timeout)}"
-                    f"{how_to_raise(self._timeout)}: {self._shown[:200]}",
+                    f"a command on {session.host} did not finish within {format_wait(timeout)}"
+                    f"{how_to_raise(timeout)}: {self._call.shown[:200]}",
                     remedy="check on the host what it is waiting for",
                 )
 
@@ -295,7 +285,7 @@ class Run:
         out, err, code = (link.files.read_bytes(self._path(name)) for name in ("out.txt", "err.txt", "exit.txt"))
         match = re.search(rb"-?\d+", code or b"")
         if not match:
-            raise CommandFailed(f"a command on {self._session.host} left no exit code: {self._shown[:200]}")
+            raise CommandFailed(f"a command on {self._session.host} left no exit code: {self._call.shown[:200]}")
         session = self._session
         return Output(console.signed_exit_code(int(match[0])), session.decode(out or b""), session.decode(err or b""))
 

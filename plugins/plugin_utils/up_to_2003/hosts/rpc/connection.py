@@ -11,12 +11,11 @@ from typing import Any
 
 from ....hosts import recording
 from ....hosts.addresses import format_address
-from ....hosts.clock import Clock, RehearsalClock
+from ....hosts.clock import RehearsalClock
 from ....hosts.console import output as console
 from ....hosts.errors import ConnectionLost, DoesNotSign, HostError, ReadOnlyViolation, Unreachable, Unreadable
 from ....hosts.registry_fields import Key
 from ....hosts.session import Session
-from ....hosts.wait import Progress
 from . import host as rpc_host
 from .link import Link
 from .smb import Broken, Endpoint, Wire
@@ -34,26 +33,9 @@ class _TimeProbe(Wire):
 class ConnectedSession(Session):
     """A session that opens its SMB connection with the first call."""
 
-    def __init__(
-        self,
-        endpoint: Endpoint,
-        *,
-        host: str | None = None,
-        read_only: bool = False,
-        clock: Clock | None = None,
-        poll_interval: float = 10.0,
-        progress: Progress | None = None,
-        trace: Progress | None = None,
-    ) -> None:
+    def __init__(self, endpoint: Endpoint, *, host: str | None = None, **common: Any) -> None:
         """Create the session; nothing is sent yet. ``host``: name in messages, by default the endpoint's address."""
-        super().__init__(
-            host or endpoint.address,
-            read_only=read_only,
-            clock=clock,
-            poll_interval=poll_interval,
-            progress=progress,
-            trace=trace,
-        )
+        super().__init__(host or endpoint.address, **common)
         self.endpoint = endpoint
         self.old_runs_removed = False
         self._link: Link | None = None

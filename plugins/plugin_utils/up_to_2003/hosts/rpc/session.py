@@ -12,7 +12,7 @@ deleted afterwards.
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import replace
-from functools import partial
+from functools import cached_property, partial
 
 from ....formats.states import StartSetting
 from ....hosts import diagnosis, recording
@@ -59,7 +59,6 @@ class RpcSession(ConnectedSession):
 
     copies_files = True
     uses_console_programs = False
-    _has_legacy_folder: bool | None = None
 
     # ---- command lines ---------------------------------------------------------------------------------
 
@@ -87,9 +86,7 @@ class RpcSession(ConnectedSession):
         has_long_line = any(len(line) > _OLD_LINE_LIMIT for line in lines)
         if has_long_line and self.registry_key(_WINDOWS_KEY).value("CurrentVersion", "5.2") < "5.1":
             raise Refused(f"a command line of more than {_OLD_LINE_LIMIT} characters is too long for {self.host}")
-        return Run(
-            self, lines, changes=call.changes, timeout=call.timeout, shown=call.shown, meanwhile=call.meanwhile
-        ).result()
+        return Run(self, lines, call).result()
 
     # ---- registry, services, processes, events ---------------------------------------------------------
 
@@ -262,13 +259,10 @@ class RpcSession(ConnectedSession):
             self.known_root = self.registry_key(_WINDOWS_KEY).value("SystemRoot", DEFAULT_ROOT).rstrip("\\")
         return self.known_root
 
-    @property
+    @cached_property
     def legacy_folder(self) -> LegacyFolder | None:
         r"""The files that an earlier release has left in ``C:\mailops``, or None. Raises Unreachable."""
-        if self._has_legacy_folder is None:
-            self._has_legacy_folder = file_operations.entry(self, ROOT) is not None
-            self._legacy_folder = LegacyFolder(self) if self._has_legacy_folder else None
-        return self._legacy_folder
+        return None if file_operations.entry(self, ROOT) is None else LegacyFolder(self)
 
     def rights(self, path: str) -> Rights:
         """Return a file's rights. On a drive without access lists it counts as ours: nothing proves otherwise."""
