@@ -31,21 +31,8 @@ def names(value: str | Sequence[str] | None) -> list[str]:
     return [value] if isinstance(value, str) else list(value or [])
 
 
-def read(
-    session: Session,
-    log: str,
-    *,
-    source: str | Sequence[str] | None,
-    ids: Iterable[int] | None,
-    since: float | None,
-    until: float | None = None,
-    limit: int,
-    errors: bool = False,
-) -> list[Event]:
-    """Return the matching entries of an event log, newest first, for ``Session.events``."""
-    condition = condition_of(log, source, ids, since, errors, until)
-    if condition is None:
-        return []
+def read(session: Session, log: str, condition: str) -> list[Event]:
+    """Return the entries of an event log that meet a condition of ``condition_of``."""
     where = quote(condition)
     # wmic reads its standard input even if it needs none, and hangs without this redirection.
     line = command("wmic", "ntevent", "where", where, "get") + f" {','.join(_WMIC_FIELDS)} /value <nul"
@@ -55,8 +42,7 @@ def read(
             f"the event log {log} of {session.host} cannot be read: {console.first_line(output.text)}",
             remedy="check whether `wmic ntevent` works on the host",
         )
-    events = parse(output.stdout, session.host)
-    return sorted(events, key=lambda event: event.time, reverse=True)[:limit]
+    return parse(output.stdout, session.host)
 
 
 def condition_of(

@@ -7,8 +7,6 @@ Names of classes and properties, and the words of State and StartMode, are the s
 documentation of the classes].
 """
 
-from collections.abc import Iterable, Sequence
-
 from ...console import eventlog, machine
 from ...console.files import version_of
 from ...errors import Unreadable
@@ -117,20 +115,8 @@ def updates(wmi: Wmi) -> dict[str, str]:
     return {name: text for name, text in dates.items() if name.startswith("KB")}
 
 
-def events(
-    wmi: Wmi,
-    log: str,
-    source: str | Sequence[str] | None,
-    ids: Iterable[int] | None,
-    since: float | None,
-    limit: int,
-    errors: bool,
-    until: float | None = None,
-) -> list[Event]:
-    """Return entries of a classic event log, newest first."""
-    condition = eventlog.condition_of(log, source, ids, since, errors, until)
-    if condition is None:
-        return []
+def events(wmi: Wmi, condition: str) -> list[Event]:
+    """Return the entries of a classic event log that meet a condition."""
     properties = ", ".join(eventlog.FIELDS)
     rows = wmi.read(f"SELECT {properties} FROM Win32_NTLogEvent WHERE {condition}", slow=True)
-    return sorted(readable(rows, event_of), key=lambda event: event.time, reverse=True)[:limit]
+    return readable(rows, event_of)
