@@ -95,7 +95,7 @@ def backup_system_state(view: View) -> Iterator[Finding]:
     """
     for host in filterfalse(view.only_restarts, view.hosts_to_update):
         only_warn = _is_too_late(view, host) or view.has_only_tools(host)
-        yield _system_state(view, host, view.facts(host), only_warn=only_warn)
+        yield _system_state(view, host, view.facts(host), _result_without_proof(only_warn))
 
 
 def backup_controllers(view: View) -> Iterator[Finding]:
@@ -105,6 +105,7 @@ def backup_controllers(view: View) -> Iterator[Finding]:
     change nothing in the directory, and need no such backup.
     """
     only_warn = bool(view.hosts_to_update) and all(_is_too_late(view, host) for host in view.hosts_to_update)
+    failure = _result_without_proof(only_warn)
     changes_directory = any(
         kind_of(update).changes_directory for host in view.hosts_to_update for update in view.chain(host)
     )
@@ -115,7 +116,7 @@ def backup_controllers(view: View) -> Iterator[Finding]:
     if not view.controllers:
         yield Finding(
             "",
-            _result_without_proof(only_warn),
+            failure,
             "no domain controller is known to the run (group exchange_controllers)",
             "Add a domain controller to the inventory group exchange_controllers, or confirm that the domain"
             " controllers have a backup of their system state.",
@@ -127,13 +128,13 @@ def backup_controllers(view: View) -> Iterator[Finding]:
         if controller.get("unreachable") or not facts:
             reason, remedy = why_not_read(controller)
             text = f"the domain controller was not read: {reason}"
-            yield Finding(name, _result_without_proof(only_warn), text, f"{remedy} {_BACK_UP_SYSTEM_STATE}")
+            yield Finding(name, failure, text, f"{remedy} {_BACK_UP_SYSTEM_STATE}")
         else:
-            yield _system_state(view, name, facts, only_warn=only_warn)
-    yield from _domains_without_controller(view, only_warn=only_warn)
+            yield _system_state(view, name, facts, failure)
+    yield from _domains_without_controller(view, failure)
 
 
-def _domains_without_controller(view: View, *, only_warn: bool) -> Iterator[Finding]:
+def _domains_without_controller(view: View, failure: CheckVerdict) -> Iterator[Finding]:
     """Yield the servers' domains without a known domain controller.
 
     Edge Transport servers have no domain, and what NT 4.0 reports is only a DNS name.
@@ -151,7 +152,7 @@ def _domains_without_controller(view: View, *, only_warn: bool) -> Iterator[Find
             back_up = _BACK_UP_SYSTEM_STATE_MODERN if view.is_modern(hosts[0]) else _BACK_UP_SYSTEM_STATE
             yield Finding(
                 domain,
-                _result_without_proof(only_warn),
+                failure,
                 f"the run knows no domain controller in this domain, which contains {join_names(hosts)}",
                 f"Add one to the group exchange_controllers. {back_up} If {domain} is only a DNS suffix, confirm that.",
             )
@@ -352,17 +353,14 @@ def _databases_in_directory(view: View, servers: list[str]) -> list[str] | None:
     return files
 
 
-def _system_state(view: View, name: str, facts: PreflightFacts, *, only_warn: bool) -> Finding:
+def _system_state(view: View, name: str, facts: PreflightFacts, failure: CheckVerdict) -> Finding:
     """Evaluate the backup of the system state of a server or a domain controller."""
     if (facts["system"] or "") in NO_SYSTEM_STATE:
         text = "Windows NT 4.0 has no system state, and no event shows that the registry was backed up"
-        return Finding(name, _result_without_proof(only_warn), text, _BACK_UP_REGISTRY)
+        return Finding(name, failure, text, _BACK_UP_REGISTRY)
     if facts.get("server_backup"):
         return Finding(
-            name,
-            _result_without_proof(only_warn),
-            "nobody has confirmed that its system state was backed up",
-            _BACK_UP_SYSTEM_STATE_MODERN,
+            name, failure, "nobody has confirmed that its system state was backed up", _BACK_UP_SYSTEM_STATE_MODERN
         )
 
     backup = facts["backup"]
@@ -370,17 +368,14 @@ def _system_state(view: View, name: str, facts: PreflightFacts, *, only_warn: bo
     if age is None:
         cause = f" ({backup['problem']})" if backup["problem"] else ""
         return Finding(
-            name,
-            _result_without_proof(only_warn),
-            f"the event log shows no backup of the system state{cause}",
-            _BACK_UP_SYSTEM_STATE,
+            name, failure, f"the event log shows no backup of the system state{cause}", _BACK_UP_SYSTEM_STATE
         )
     if age > view.limits.backup_age:
         text = (
             f"the newest backup of the system state is {describe_hours(age)} old; the limit is "
             f"{describe_hours(view.limits.backup_age)}"
         )
-        return Finding(name, _result_without_proof(only_warn), text, _BACK_UP_SYSTEM_STATE)
+        return Finding(name, failure, text, _BACK_UP_SYSTEM_STATE)
     return Finding(name, PASSED, f"system state backed up {describe_hours(age)} ago")
 
 

@@ -58,10 +58,9 @@ class _DagInRun:
         """The DAG as the next member's update will find it."""
         return after_maintenance(self.dag, self.in_update)
 
-    @property
-    def members(self) -> tuple[str, ...]:
-        """The hosts that are its members."""
-        return tuple(sorted(self.hosts.values()))
+    def finding(self, result: CheckVerdict, observed: str, remedy: str = "", rule: Name | None = None) -> Finding:
+        """Return a finding on the DAG, which concerns the hosts that are its members."""
+        return Finding(self.dag.name, result, observed, remedy, tuple(sorted(self.hosts.values())), rule=rule)
 
 
 def _dags_to_update(view: View) -> Iterator[_DagInRun]:
@@ -115,11 +114,11 @@ def dag_members(view: View) -> Iterator[Finding]:
         unread = [name for name, facts in members.items() if facts.get("components_unread") and facts.get("up")]
         if unread:
             observed = f"it could not be read whether these members are in maintenance mode: {join_names(unread)}"
-            yield Finding(group.dag.name, WARNING, observed, "Check Get-ServerComponentState for each.", group.members)
+            yield group.finding(WARNING, observed, "Check Get-ServerComponentState for each.")
 
         for name in group.in_update:
             observed = f"{name} is still in its update; this run finishes it first"
-            yield Finding(group.dag.name, WARNING, observed, members=group.members)
+            yield group.finding(WARNING, observed)
 
         if remedy_by_problem:
             yield _failure_or_warning(
@@ -131,18 +130,16 @@ def dag_members(view: View) -> Iterator[Finding]:
                 f"Bring it back if you can. Otherwise: {member_removal_advice(dead_members, group.dag.name)} "
                 "Setup's /Mode:RecoverServer can then rebuild it."
             )
-            yield Finding(group.dag.name, WARNING, observed, remedy, group.members)
+            yield group.finding(WARNING, observed, remedy)
         elif not_in_run:
             observed = f"{join_names(not_in_run)} not part of this run: the DAG has two versions afterwards"
-            yield Finding(
-                group.dag.name, WARNING, observed, "Update the rest of the DAG within a few days.", group.members
-            )
+            yield group.finding(WARNING, observed, "Update the rest of the DAG within a few days.")
         elif not group.cluster_was_read:
             observed = "its cluster could not be read, so it is unknown whether a node is paused"
-            yield Finding(group.dag.name, WARNING, observed, "Check Get-ClusterNode on a member.", group.members)
+            yield group.finding(WARNING, observed, "Check Get-ClusterNode on a member.")
         elif not (unread or group.in_update):
             observed = f"all {len(group.dag.members)} members are in service"
-            yield Finding(group.dag.name, PASSED, observed, members=group.members)
+            yield group.finding(PASSED, observed)
 
 
 def dag_majority(view: View) -> Iterator[Finding]:
@@ -181,16 +178,10 @@ def dag_copies(view: View) -> Iterator[Finding]:
     dags_to_count = []
     for group in _dags_to_update(view):
         if recovery_databases := group.dag.recovery_databases:
-            yield Finding(
-                group.dag.name,
-                INFORMATION,
-                f"skipped, because they have no users: {recovery_databases}",
-                "",
-                group.members,
-            )
+            yield group.finding(INFORMATION, f"skipped, because they have no users: {recovery_databases}")
         if dismounted := group.dag.dismounted_databases:
             observed = f"dismounted, so that their users have no mail: {join_names(dismounted)}"
-            yield Finding(group.dag.name, WARNING, observed, mount_databases(dismounted), group.members)
+            yield group.finding(WARNING, observed, mount_databases(dismounted))
         still_unhealthy = list(_unhealthy_since_update(view, group))
         yield from still_unhealthy
         # The count of the copies would add the advice to wait or to accept fewer, and neither helps here.
@@ -214,9 +205,7 @@ def _tolerated_problems(group: _DagInRun) -> Iterator[Finding]:
     }
     if remedy_by_problem:
         observed = f"fewer copies can take over during the update: {'; '.join(remedy_by_problem)}"
-        yield Finding(
-            group.dag.name, WARNING, observed, " ".join(dict.fromkeys(remedy_by_problem.values())), group.members
-        )
+        yield group.finding(WARNING, observed, " ".join(dict.fromkeys(remedy_by_problem.values())))
 
     if without_index := [
         name for name, database in databases.items() if has_no_index(copy.index for copy in database.copies.values())
@@ -224,7 +213,7 @@ def _tolerated_problems(group: _DagInRun) -> Iterator[Finding]:
         observed = (
             f"no copy of {join_names(without_index)} has a healthy content index: switchovers skip the index check"
         )
-        yield Finding(group.dag.name, WARNING, observed, _REBUILD_INDEX, group.members)
+        yield group.finding(WARNING, observed, _REBUILD_INDEX)
 
 
 def _unhealthy_since_update(view: View, group: _DagInRun) -> Iterator[Finding]:
@@ -250,7 +239,7 @@ def _unhealthy_since_update(view: View, group: _DagInRun) -> Iterator[Finding]:
     if problem:
         result: CheckVerdict = WARNING if unfinished_hosts.intersection(waiting_hosts) else FAILED
         observed = f"{problem}. No other member is updated until they are healthy"
-        yield Finding(group.dag.name, result, observed, remedy, group.members)
+        yield group.finding(result, observed, remedy)
 
 
 def _objection_findings(
@@ -267,7 +256,7 @@ def _objection_findings(
                 view, group, " ".join(remedy_by_problem), " ".join(dict.fromkeys(remedy_by_problem.values())), rule
             )
         if not objections:
-            yield Finding(group.dag.name, PASSED, passed_text, members=group.members)
+            yield group.finding(PASSED, passed_text)
 
 
 def _failure_or_warning(view: View, group: _DagInRun, observed: str, remedy: str, rule: Name | None = None) -> Finding:
@@ -278,5 +267,5 @@ def _failure_or_warning(view: View, group: _DagInRun, observed: str, remedy: str
             # The run returns them to service. Removing one of them from the DAG would be wrong.
             remedy = ""
         observed = f"{observed.rstrip('.')}: {_RUN_RESUMES}"
-        return Finding(group.dag.name, WARNING, observed, remedy, group.members, rule=rule)
-    return Finding(group.dag.name, FAILED, observed, remedy, group.members, rule=rule)
+        return group.finding(WARNING, observed, remedy, rule)
+    return group.finding(FAILED, observed, remedy, rule)

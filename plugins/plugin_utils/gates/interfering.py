@@ -9,7 +9,7 @@ ones are in data/interfering.yml, each with its source.
 
 import fnmatch
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 from typing import Literal, TypedDict
@@ -63,7 +63,7 @@ def interference_table() -> _Table:
 
 
 def services_to_stop(
-    services: Mapping[str, ServiceFacts], extra: Iterable[str] = (), keep: Iterable[str] = ()
+    services: Mapping[str, ServiceFacts], extra: Sequence[str] = (), keep: Sequence[str] = ()
 ) -> dict[str, InterferingService]:
     """Return the running services to be stopped for an update, in alphabetical order.
 
@@ -72,27 +72,24 @@ def services_to_stop(
     precedence. Services that cannot be stopped are left out. Raises Refused if ``extra`` names a service that
     the update itself needs.
     """
-    extra_patterns = list(extra)
-    keep_patterns = list(keep)
-    check_extra(extra_patterns)
+    check_extra(extra)
     to_stop: dict[str, InterferingService] = {}
-    for name, service, entry in _running_interfering_services(services, extra_patterns):
-        if entry.get("control", True) and not is_listed(name, service, keep_patterns):
+    for name, service, entry in _running_interfering_services(services, extra):
+        if entry.get("control", True) and not is_listed(name, service, keep):
             to_stop[name] = _describe_service(name, service, entry)
     return to_stop
 
 
 def services_left_running(
-    services: Mapping[str, ServiceFacts], keep: Iterable[str] = ()
+    services: Mapping[str, ServiceFacts], keep: Sequence[str] = ()
 ) -> dict[str, InterferingService]:
     """Return the known interfering services that run and will not be stopped, by their short names.
 
     ``kept`` is true if the operator keeps the service, and false if it cannot be stopped.
     """
-    keep_patterns = list(keep)
     still_running: dict[str, InterferingService] = {}
     for name, service, entry in _running_interfering_services(services, []):
-        is_kept = is_listed(name, service, keep_patterns)
+        is_kept = is_listed(name, service, keep)
         if is_kept or not entry.get("control", True):
             still_running[name] = {**_describe_service(name, service, entry), "kept": is_kept}
     return still_running
@@ -132,7 +129,7 @@ def product_and_advice(name: str, display: str) -> dict[str, str]:
 def interfering_programs(
     processes: Iterable[str],
     services: Mapping[str, ServiceFacts],
-    keep: Iterable[str] = (),
+    keep: Sequence[str] = (),
     *,
     modern: bool = False,
 ) -> dict[str, str]:
@@ -141,14 +138,13 @@ def interfering_programs(
     ``processes``: image names. ``keep``: image names or patterns that the operator lets run. ``modern``: the host has
     Exchange 2013 or later, which some of the programs do not disturb.
     """
-    keep_patterns = list(keep)
     running_services = [name for name, service in services.items() if service.get("state") in ACTIVE_STATES]
     stray = {}
     for image in sorted(set(processes), key=str.casefold):
         entry = _first_matching_entry("programs", {"image": image})
         if (
             entry is None
-            or _matches_any(image, keep_patterns)
+            or _matches_any(image, keep)
             or any(_matches_any(name, entry["services"]) for name in running_services)
         ):
             continue
@@ -158,22 +154,21 @@ def interfering_programs(
     return stray
 
 
-def running_monitors(processes: Iterable[str], keep: Iterable[str] = ()) -> dict[str, str]:
+def running_monitors(processes: Iterable[str], keep: Sequence[str] = ()) -> dict[str, str]:
     """Return the programs that also reach servers with Exchange 5.5 from other computers: image name -> why.
 
     ``processes``: image names of any computer. ``keep``: image names or patterns that the operator lets run.
     """
-    keep_patterns = list(keep)
     found = {}
     for image in sorted(set(processes), key=str.casefold):
         entry = _first_matching_entry("monitors", {"image": image})
-        if entry is not None and not _matches_any(image, keep_patterns):
+        if entry is not None and not _matches_any(image, keep):
             found[image] = str(entry["why"])
     return found
 
 
 def _running_interfering_services(
-    services: Mapping[str, ServiceFacts], extra: list[str]
+    services: Mapping[str, ServiceFacts], extra: Sequence[str]
 ) -> Iterator[tuple[str, ServiceFacts, _Entry]]:
     """Yield name, facts and table entry of each running service that the table or ``extra`` names.
 
@@ -195,7 +190,7 @@ def _running_interfering_services(
             yield name, service, entry
 
 
-def is_listed(name: str, service: ServiceFacts, entries: list[str]) -> bool:
+def is_listed(name: str, service: ServiceFacts, entries: Sequence[str]) -> bool:
     """Return whether a site's list has a service. A pattern matches short names only, a display name as a whole."""
     display = str(service.get("display_name") or name).strip()
     return _matches_any(name, entries) or display.casefold() in map(str.casefold, entries)
@@ -237,7 +232,7 @@ def _describe_service(name: str, service: ServiceFacts, entry: _Entry) -> Interf
     }
 
 
-def check_extra(extra: list[str]) -> None:
+def check_extra(extra: Sequence[str]) -> None:
     """Raise Refused if the operator names something to be stopped that is not a service, or has to run."""
     for name in extra:
         if not name.strip() or not name.strip("*?"):
@@ -245,8 +240,7 @@ def check_extra(extra: list[str]) -> None:
                 f"mailops_exchange_interfering_services: {name!r} is not a service name",
                 remedy="Specify service names, patterns such as Acme*, or whole display names.",
             )
-        protected = next((pattern for pattern in interference_table()["never"] if _matches_any(name, [pattern])), None)
-        if protected is not None:
+        if _matches_any(name, interference_table()["never"]):
             raise Refused(
                 f"mailops_exchange_interfering_services: {name} must not be stopped, the update or the run needs it",
                 remedy="Remove it from the list: the installer stops the Exchange services itself.",

@@ -25,6 +25,7 @@ from ..updates.kinds import kind_of
 from ..updates.service_table import TRANSPORT
 from ..wording.advice import advise, command_to_return
 from ..wording.lists import join_names
+from ..wording.names import ByName
 from . import edge, windows_updates
 from .authentication import BLOCKS_NEXT_UPDATE, SERVER_AUTHENTICATION
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, describe_expiry
@@ -376,10 +377,7 @@ def _web_management_warning(view: View, host: str) -> Finding | None:
     It stops if its certificate is missing, and then updates of Exchange can fail [V, Microsoft's page on the
     certificates of Exchange, WMSVC].
     """
-    services = {
-        name.casefold(): service_facts for name, service_facts in (view.facts(host).get("services") or {}).items()
-    }
-    service = services.get("wmsvc", {})
+    service = ByName(view.facts(host).get("services") or {}).get("wmsvc", {})
     if (service.get("start_type"), service.get("state")) != AUTOMATIC_BUT_STOPPED:
         return None
     return Finding(

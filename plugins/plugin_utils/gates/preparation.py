@@ -19,6 +19,7 @@ from ..updates.kinds import kind_of
 from ..updates.unreadable_directory import unknown_preparation_reason
 from ..wording.lists import join_names
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View
+from .run import SPECIFY_DIRECTORY
 
 _PART_NAMES = {"schema": "the schema", "organization": "the organisation", "domain": "the domain"}
 _ALLOW_LDAP = (
@@ -54,11 +55,7 @@ def directory_prepared(view: View) -> Iterator[Finding]:
             FAILED,
             f"it is unknown whether Active Directory is prepared for {title}"
             + (f": {view.directory_error}" if view.directory_error else ""),
-            view.directory_remedy
-            or (
-                "Specify a domain controller and an account that can read the Active Directory configuration "
-                "(mailops_exchange_directory: uri, user, password, ca_file)."
-            ),
+            view.directory_remedy or SPECIFY_DIRECTORY,
         )
         return
 

@@ -18,6 +18,10 @@ from ..wording.lists import join_names
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, preflight_facts
 
 RELEASE_NOTES = "release_notes"
+SPECIFY_DIRECTORY = (
+    "Specify a domain controller and an account that can read the Active Directory configuration "
+    "(mailops_exchange_directory: uri, user, password, ca_file)."
+)
 
 
 def name_to_confirm(update: Update) -> str:
@@ -123,10 +127,7 @@ def _check_reading_of_directory(view: View) -> Finding:
     is_needed = any(view.procedure(host).uses_active_directory for host in domain_servers)
     products_with_own_directory = [] if is_needed else sorted({view.product(host) for host in domain_servers})
 
-    remedy = view.directory_remedy or (
-        "Specify a domain controller and an account that can read the Active Directory configuration "
-        "(mailops_exchange_directory: uri, user, password, ca_file)."
-    )
+    remedy = view.directory_remedy or SPECIFY_DIRECTORY
     problem = view.directory_error or "no directory is specified (mailops_exchange_directory)"
     if view.directory is not None:
         server_count = len(view.directory["servers"])

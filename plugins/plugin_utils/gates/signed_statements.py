@@ -17,6 +17,7 @@ from ..settings.update_keys import is_name_of_update, is_newest
 from ..updates.kinds import kind_of
 from ..updates.security import ALL_IN_FOLDER, NEWEST_SECURITY_UPDATE
 from ..wording.lists import join_names
+from ..wording.names import is_among
 from .model import Finding, Gate, gates
 
 STATEMENTS = "mailops_exchange_statements"
@@ -86,7 +87,7 @@ class Override:
 
     def names(self, host: str) -> bool:
         """Return whether ``hosts`` has this host."""
-        return host.casefold() in map(str.casefold, self.hosts)
+        return is_among(host, self.hosts)
 
 
 def is_retired(host: str, overrides: Sequence[Override], *, has_disabled_services: bool = False) -> bool:
@@ -151,10 +152,9 @@ def read_override(entry: Any, place: str) -> Override:
 
 def covers_hosts(hosts: Sequence[str], finding: Finding) -> bool:
     """Return whether a finding is covered: by its own name, or by the names of all nodes that it stands for."""
-    named_hosts = {name.casefold() for name in hosts}
-    if not named_hosts or finding.host.casefold() in named_hosts:
+    if not hosts or is_among(finding.host, hosts):
         return True
-    return bool(finding.members) and {name.casefold() for name in finding.members} <= named_hosts
+    return bool(finding.members) and all(is_among(name, hosts) for name in finding.members)
 
 
 def describe_other_hosts(kind: str, gate: Gate, entries: Sequence[Statement | Override]) -> str:
@@ -250,11 +250,8 @@ def signed_since(
 
     Without a time or a zone, the earliest possible moment counts. Statements with a future date are ignored.
     """
-    wanted_names = {name.casefold() for name in names}
     for statement in statements:
-        if statement.gate != gate or (
-            statement.hosts and not wanted_names & {name.casefold() for name in statement.hosts}
-        ):
+        if statement.gate != gate or (statement.hosts and not any(is_among(name, statement.hosts) for name in names)):
             continue
         if since < _earliest_moment(statement.when) <= now + _SECONDS_PER_DAY:
             return statement

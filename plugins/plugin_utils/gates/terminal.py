@@ -104,23 +104,15 @@ def _row_lines(row: CheckResult, hosts: Sequence[str], width: int) -> Iterator[s
         texts.append(f"on: {textwrap.shorten(', '.join(hosts), 160, placeholder=' ...')}")
     if row.get("overridden"):
         texts.append(f"overridden: {row['overridden']}")
-    if why := _why(row):
+    if has_failed(row) and (why := row["why"]):
         texts.append(f"why ({row['rule']}): {why}" if row.get("rule") else f"why: {why}")
-    if remedy := _remedy(row):
+    if row["overridden"] is None and (remedy := row["remedy"]):
         texts.append(f"do: {remedy}")
     yield from _format_row(_result_label(row), row["id"], host_column, texts, width)
 
 
 def _result_label(row: CheckResult) -> str:
     return "overridden" if row["result"] == FAILED and row["overridden"] is not None else str(row["result"])
-
-
-def _why(row: CheckResult) -> str:
-    return str(row["why"]) if has_failed(row) else ""
-
-
-def _remedy(row: CheckResult) -> str:
-    return str(row["remedy"]) if row["overridden"] is None else ""
 
 
 def _passed_lines(rows: Sequence[CheckResult], width: int) -> Iterator[str]:

@@ -106,7 +106,7 @@ def services(host: HostFacts, listed: Sequence[str] = (), *, modern: bool) -> di
         start = _START_TYPES.get(str(service_facts["start_type"]))
         display = str(service_facts["display_name"])
         needs = sorted(needed for needed, others in needed_by.items() if name in others)
-        is_added = interfering.is_listed(name, service_facts, list(listed))
+        is_added = interfering.is_listed(name, service_facts, listed)
         is_added = is_added and not interfering.is_never_stopped(name, display)
 
         if needs or is_added or interfering.interferes(name, display):
