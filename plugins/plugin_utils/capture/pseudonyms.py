@@ -105,12 +105,13 @@ class Pseudonymiser:
 
     def _learn_server(self, name: str) -> None:
         self.learn_name(name)
-        first = normalise(name.partition(".")[0])
+        label = name.partition(".")[0]
+        first = normalise(label)
         if _is_address(name) or self._is_number(first) or first in self._replacements:
             return
-        self._replacements[first] = self._next_pseudonym("server")
+        pseudonym = self._pseudonym(label, "server", "server{}".format)
         # A NetBIOS name has at most 15 characters.
-        self._replacements.setdefault(first[:15], self._replacements[first])
+        self._replacements.setdefault(first[:15], pseudonym)
 
     def learn_name(self, text: str) -> None:
         """Learn a name or an address of the site. In a name with dots, each part is learnt."""
@@ -261,10 +262,6 @@ class Pseudonymiser:
             self._counts[kind] = self._counts.get(kind, 0) + 1
             self._replacements[key] = form(self._counts[kind])
         return self._replacements[key]
-
-    def _next_pseudonym(self, kind: str) -> str:
-        self._counts[kind] = self._counts.get(kind, 0) + 1
-        return f"{kind}{self._counts[kind]}"
 
 
 def _is_address(text: str) -> bool:

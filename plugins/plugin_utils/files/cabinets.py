@@ -42,10 +42,10 @@ class Cabinet:
         yield from ((0, 4), (8, 34), (56, self.signature_offset))
 
 
-def is_cabinet(path: str | Path) -> bool:
-    """Return whether a file is a cabinet."""
+def read_magic(path: str | Path) -> bytes:
+    """Return the first bytes of a file, which show whether it is a cabinet or has another format."""
     with Path(path).open("rb") as file:
-        return file.read(4) == MAGIC
+        return file.read(4)
 
 
 def read(path: str | Path) -> Cabinet:

@@ -18,11 +18,10 @@ with suppress(ImportError):
 def labels(path: str | Path) -> list[str]:
     """Return all texts that may describe a file, or an empty list if there are none or the file cannot be read."""
     with suppress(Exception):  # the parsers raise errors of any type for a damaged file
-        if cabinets.is_cabinet(path):
+        magic = cabinets.read_magic(path)
+        if magic == cabinets.MAGIC:
             return list(cabinets.read(path).names)
-        with Path(path).open("rb") as file:
-            is_program = file.read(2) == b"MZ"
-        return list(_program_labels(path) if is_program else _package_labels(path))
+        return list(_program_labels(path) if magic[:2] == b"MZ" else _package_labels(path))
     return []
 
 

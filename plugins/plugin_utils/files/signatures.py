@@ -71,7 +71,7 @@ def signature_problem(path: str | Path) -> str:
     if PROBLEM:
         raise Refused(PROBLEM, remedy=libraries.install_remedy(*NEEDED))
     try:
-        if _magic(path) == cabinets.IMAGE_MAGIC:
+        if cabinets.read_magic(path) == cabinets.IMAGE_MAGIC:
             return cabinets.UNSIGNED
         reasons = [_check_signature(path, signed) for signed in _signatures(path)]
     except OSError as error:
@@ -104,14 +104,9 @@ def _signatures(path: str | Path) -> Iterator[Any]:
                     pending += [value.dump() for value in attribute["values"]]
 
 
-def _magic(path: str | Path) -> bytes:
-    with Path(path).open("rb") as file:
-        return file.read(4)
-
-
 def _read_by_format(path: str | Path, program: Read, cabinet: Read, package: Read) -> bytes:
     """Call the reader for the format of a file, which is recognised by its first bytes, and return its result."""
-    magic = _magic(path)
+    magic = cabinets.read_magic(path)
     if magic[:2] == b"MZ":
         return program(path)
     if magic == cabinets.MAGIC:

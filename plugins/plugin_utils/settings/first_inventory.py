@@ -12,6 +12,7 @@ import yaml
 
 from ..formats.host import DirectoryServer
 from ..updates.security import MODERN_PRODUCTS, NEWEST_SECURITY_UPDATE
+from ..updates.versions import describe_version
 from ..wording.lists import summarise_names
 from .host_names import inventory_name, printable_text
 
@@ -183,7 +184,7 @@ def host_lines(server: DirectoryServer, indent: int = 4) -> Iterator[str]:
 
 def describe_server(server: DirectoryServer) -> str:
     """Return a short description of a server."""
-    parts = [_describe_version(server)]
+    parts = [describe_version(server) if server["product"] else "unknown version"]
     if server["role"] == _EDGE_ROLE:
         parts.append("Edge Transport")
     if server["front_end"]:
@@ -196,17 +197,6 @@ def describe_server(server: DirectoryServer) -> str:
         # Active Directory does not distinguish a cluster of Exchange 2003 or earlier from a standalone server.
         parts.append("if it is a cluster, list its nodes instead")
     return ", ".join(parts)
-
-
-def _describe_version(server: DirectoryServer) -> str:
-    if not server["product"]:
-        return "unknown version"
-    product = f"Exchange {str(server['product']).upper()}"
-    if server["cumulative_update"]:
-        return f"{product} {server['cumulative_update']}"
-    if server["service_pack"]:
-        return f"{product} SP{server['service_pack']}"
-    return product
 
 
 def remarks(servers: Mapping[str, DirectoryServer]) -> list[str]:

@@ -5,7 +5,7 @@
 
 from functools import lru_cache
 
-from ..formats.host import Exchange
+from ..formats.host import DirectoryServer, Exchange
 
 
 def version_tuple(text: object) -> tuple[int, ...]:
@@ -29,3 +29,13 @@ def build_numbers(build: object) -> tuple[int, ...]:
 def is_modern(exchange: Exchange) -> bool:
     """Return whether a server has Exchange 2013 or later. Only their builds have four numbers."""
     return bool(build_numbers(exchange["build"]))
+
+
+def describe_version(server: Exchange | DirectoryServer) -> str:
+    """Return the version of a server as text, such as Exchange 2019 CU15."""
+    product = f"Exchange {str(server['product']).upper()}"
+    if server["cumulative_update"]:
+        return f"{product} {server['cumulative_update']}"
+    if server["service_pack"]:
+        return f"{product} SP{server['service_pack']}"
+    return product
