@@ -6,7 +6,6 @@
 from collections.abc import Mapping
 from typing import Any
 
-from ..dag.state import HEALTHY, MOUNTED
 from ..formats.cluster import ClusterFacts, GroupFacts
 from ..formats.dag import DagFacts, DatabaseFacts
 from ..formats.organization import MailboxDatabase
@@ -171,7 +170,7 @@ def _database(names: EstateNames, database: DatabaseFacts) -> EstatePart:
     states = {
         names.of(member): copy["status"]
         for member, copy in copies.items()
-        if copy["status"] not in (HEALTHY, MOUNTED) and member != database["active"] and copy["status"] in COPY_STATES
+        if member != database["active"] and copy["status"] in COPY_STATES
     }
     if states:
         model["states"] = states

@@ -320,8 +320,6 @@ class Chain:
             build = upgrade_path[-1]["result"]["build"]
             others = [entry for entry in entries if entry not in security_updates]
             entries = [*others, *upgrade_path, *security_updates]
-        if not security_updates:
-            return list(entries)
         chosen = self._choose_security_update(security_updates, build)
         return [entry for entry in entries if entry is chosen or not kind_of(entry).is_security_update]
 

@@ -19,11 +19,6 @@ _ARTICLE_URL = "https://support.microsoft.com/help/{}"
 _UPDATE_CATALOG_URL = "https://www.catalog.update.microsoft.com/Search.aspx?q={}"
 
 
-def article_of_update(update: Update) -> str:
-    """Return the address of an update's article, or "" if none is known."""
-    return article_address(update["kb"])
-
-
 def article_address(kb: str | None) -> str:
     """Return the address of a KB article, or "" without its number."""
     number = str(kb or "").upper().removeprefix("KB")
@@ -32,7 +27,7 @@ def article_address(kb: str | None) -> str:
 
 def release_notes_of(update: Update) -> str:
     """Return the address of an update's article, or of the table that leads to it. Empty if neither is known."""
-    return article_of_update(update) or (_BUILD_TABLE_URL if kind_of(update).is_security_update else "")
+    return article_address(update["kb"]) or (_BUILD_TABLE_URL if kind_of(update).is_security_update else "")
 
 
 def catalog_search(kb: str | None, product: str) -> str:
@@ -77,8 +72,9 @@ def where_to_find(update: Update) -> str:
 
     A security update has two forms. The .msp comes first, because it never restarts Windows by itself.
     """
-    sources = ", ".join(filter(None, (file_name(update), article_of_update(update))))
-    if article_of_update(update) and _is_in_update_catalog(update) and not update["package"]["file"]:
+    article = article_address(update["kb"])
+    sources = ", ".join(filter(None, (file_name(update), article)))
+    if article and _is_in_update_catalog(update) and not update["package"]["file"]:
         return f"the .msp from {download_link(update)}, or {sources}"
     if sources or not kind_of(update).is_shown_by_build:
         return sources

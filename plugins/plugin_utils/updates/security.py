@@ -9,6 +9,7 @@ fourth grows with each security update (15.2.1748.55).
 """
 
 import re
+from calendar import Month
 from collections.abc import Iterable, Sequence
 from typing import Final
 
@@ -28,20 +29,6 @@ LAST_UPDATE_BY_CU: Final = "served"
 ALL_IN_FOLDER = "newest"
 """The name for all updates with a package in the catalogue's folder."""
 _RELEASE = re.compile(r"exchange-(?P<year>20\d\d)-(?P<month>0[1-9]|1[0-2])-(?P<type>su|hu)(?:-v(?P<version>\d))?")
-_MONTHS = (
-    "January",
-    "February",
-    "March",
-    "April",
-    "May",
-    "June",
-    "July",
-    "August",
-    "September",
-    "October",
-    "November",
-    "December",
-)
 
 
 def is_release(name: str) -> bool:
@@ -67,7 +54,7 @@ def describe_release(name: str) -> str:
         return name
     kind = "security" if match["type"] == "su" else "hotfix"
     version = f", version {match['version']}" if match["version"] else ""
-    return f"{kind} update of {_MONTHS[int(match['month']) - 1]} {match['year']}{version}"
+    return f"{kind} update of {Month(int(match['month'])).name.capitalize()} {match['year']}{version}"
 
 
 def is_for_same_cu(update: Update, build: object) -> bool:
