@@ -10,6 +10,7 @@ A scanner may open a file that has just been written, so that Windows refuses to
 from collections.abc import Callable
 
 from .errors import HostError
+from .wait import retry
 
 _PAUSES = (2, 4, 9)
 """Seconds before each repetition."""
@@ -19,14 +20,7 @@ def repeat_while_held[T](
     change: Callable[[], T], may_be_held: Callable[[HostError], bool], sleep: Callable[[float], None]
 ) -> T:
     """Make an idempotent change, and repeat it for some seconds while its error may come from a held file."""
-    for pause in _PAUSES:
-        try:
-            return change()
-        except HostError as error:
-            if not may_be_held(error):
-                raise
-        sleep(pause)
-    return change()
+    return retry(change, may_be_held, _PAUSES, sleep)
 
 
 def rename_in_script(path: str, name: str) -> str:

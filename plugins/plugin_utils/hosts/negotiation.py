@@ -8,10 +8,10 @@ from contextlib import contextmanager
 
 from .clock import Clock
 from .errors import HostError, KdcUnavailable
+from .wait import retry
 from .winrm.kerberos_errors import is_wrong_password, may_be_restarting_kdc
 
-_KDC_RETRIES = 12
-_KDC_PAUSE_SECONDS = 10.0
+_KDC_PAUSES = (10.0,) * 12
 
 
 def begin_logon[T](protocol: str, begin: Callable[[str], T]) -> T:
@@ -44,9 +44,4 @@ def existing_account(user: str | None) -> Iterator[None]:
 
 def wait_for_kdc[T](log_on: Callable[[], T], clock: Clock) -> T:
     """Log on, and repeat that for two minutes while it raises KdcUnavailable."""
-    for _retry in range(_KDC_RETRIES):
-        try:
-            return log_on()
-        except KdcUnavailable:
-            clock.sleep(_KDC_PAUSE_SECONDS)
-    return log_on()
+    return retry(log_on, lambda error: isinstance(error, KdcUnavailable), _KDC_PAUSES, clock.sleep)

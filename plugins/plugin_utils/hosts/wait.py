@@ -4,12 +4,12 @@
 """Waiting for a state, with a timeout and reports of progress."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from ..formats.action_results import ErrorDetails
 from ..wording.durations import format_limit, format_wait
 from .clock import Clock
-from .errors import WaitTimeout
+from .errors import HostError, WaitTimeout
 from .timeouts import how_to_raise, whole_limit
 
 Progress = Callable[[str], None]
@@ -51,6 +51,23 @@ class ProgressReporter:
         if elapsed >= self._timeout:
             return ""
         return f"waiting for {self._what}: {format_wait(elapsed)} of at most {format_limit(self._timeout)}"
+
+
+def retry[T](
+    action: Callable[[], T],
+    may_pass: Callable[[HostError], bool],
+    pauses: Iterable[float],
+    sleep: Callable[[float], None],
+) -> T:
+    """Perform an action, and repeat it after each of the pauses (seconds) while it raises an error that may pass."""
+    for pause in pauses:
+        try:
+            return action()
+        except HostError as error:
+            if not may_pass(error):
+                raise
+        sleep(pause)
+    return action()
 
 
 def wait_for[T](

@@ -16,6 +16,7 @@ from ...hosts.console.commands import command, quote
 from ...hosts.errors import NotAnswering, Refused, Unreadable
 from ...hosts.registry_fields import Key
 from ...hosts.session import Output, Service, Session
+from ...hosts.wait import retry
 from ...wording.names import spelled_as_in
 from .cluster_keys import read_keys, run_and_print_keys
 from .configuration import (
@@ -151,15 +152,8 @@ def _read_consistently(session: Session) -> ClusterState:
 
 def _retry_while_changing(session: Session, read: Callable[[], ClusterState]) -> ClusterState:
     """Repeat a reading a few times, with a pause in between, while the cluster is changing."""
-    attempts_left = _ATTEMPTS
-    while True:
-        try:
-            return read()
-        except InconsistentReading:
-            attempts_left -= 1
-            if not attempts_left:
-                raise
-        session.clock.sleep(min(session.poll_interval, 2.0))
+    pauses = [min(session.poll_interval, 2.0)] * (_ATTEMPTS - 1)
+    return retry(read, lambda error: isinstance(error, InconsistentReading), pauses, session.clock.sleep)
 
 
 def _read_once(session: Session) -> ClusterState:

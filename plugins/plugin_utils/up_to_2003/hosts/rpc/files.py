@@ -118,8 +118,6 @@ class Handle:
     tree: int
     number: int
     size: int
-    is_dir: bool
-    modified: float
     is_link: bool = False
 
 
@@ -190,14 +188,16 @@ class Files:
         reply = self._checked_request(_CREATE, words, b"\0" + _encode_name(name), tree, what)
 
         number = struct.unpack_from("<H", reply.words, 5)[0]
-        modified = struct.unpack_from("<q", reply.words, 27)[0]
         size = struct.unpack_from("<q", reply.words, 55)[0]
         is_link = bool(struct.unpack_from("<I", reply.words, 43)[0] & _REPARSE_POINT)
-        return Handle(tree, number, size, bool(reply.words[67]), _epoch_seconds(modified), is_link)
+        return Handle(tree, number, size, is_link)
 
     def close(self, handle: Handle) -> None:
-        """Close a handle."""
-        self._checked_request(_CLOSE, struct.pack("<HI", handle.number, 0xFFFFFFFF), b"", handle.tree, "closing a file")
+        """Close a handle. A refusal or a lost connection is ignored."""
+        with suppress(SmbFailed, Broken):
+            self._checked_request(
+                _CLOSE, struct.pack("<HI", handle.number, 0xFFFFFFFF), b"", handle.tree, "closing a file"
+            )
 
     @contextmanager
     def open_file(
@@ -208,8 +208,7 @@ class Files:
         try:
             yield handle
         finally:
-            with suppress(SmbFailed, Broken):
-                self.close(handle)
+            self.close(handle)
 
     def read(self, handle: Handle, offset: int, size: int, *, message: bool = False) -> bytes:
         """Return up to ``size`` bytes, fewer at the end of the file. ``message``: wait for a message of a pipe."""
@@ -461,8 +460,7 @@ class Files:
         try:
             return self._query_descriptor(handle, path), handle.is_link
         finally:
-            with suppress(SmbFailed, Broken):
-                self.close(handle)
+            self.close(handle)
 
     def make_dir_with_rights(self, path: str, descriptor: bytes) -> bytes | None:
         """Make a folder with this owner and access list. Return its actual descriptor, or None if it already exists.
@@ -503,12 +501,11 @@ class Files:
             created = self.descriptor(path) if self.make_dir(path) else None
             return None if created is None else created[0]
 
-        handle = Handle(tree, struct.unpack_from("<H", response, 2)[0], 0, is_dir=True, modified=0)
+        handle = Handle(tree, struct.unpack_from("<H", response, 2)[0], 0)
         try:
             return self._query_descriptor(handle, path)
         finally:
-            with suppress(SmbFailed, Broken):
-                self.close(handle)
+            self.close(handle)
 
     def protect(self, path: str, descriptor: bytes, *, folder: bool = True) -> bytes:
         """Set owner and access list of a file or folder, and return its new descriptor. Raises SmbFailed."""
@@ -519,8 +516,7 @@ class Files:
             self._nt_transact(_SET_SECURITY, parameters, descriptor, handle.tree, f"protecting {path}")
             return self._query_descriptor(handle, path)
         finally:
-            with suppress(SmbFailed, Broken):
-                self.close(handle)
+            self.close(handle)
 
     def _query_descriptor(self, handle: Handle, path: str) -> bytes:
         parameters = struct.pack("<HHI", handle.number, 0, _OWNER_AND_DACL)
