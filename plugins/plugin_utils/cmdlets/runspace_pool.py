@@ -314,7 +314,5 @@ class PoolConnection:
                     with contextlib.suppress(WSManFaultError):
                         link.send_request(partial(link.delete, pool_id))
                 link.log_off()
-        if self._link is not None:
-            self._link.log_off()
-        self._link = None
+        self._hang_up()
         self._abandoned_pools = {}

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 SYSTEM = "S-1-5-18"
 ADMINISTRATORS = "S-1-5-32-544"
+"""The local group of administrators, whatever its name on the host [V, MS, well-known security identifiers]."""
 _TRUSTED_INSTALLER = "S-1-5-80-956008885-3418522649-1831038044-1853292631-2271478464"
 """TrustedInstaller, the owner of Windows' own files [V, Microsoft's list of well-known identifiers]."""
 TRUSTED = frozenset({SYSTEM, ADMINISTRATORS, _TRUSTED_INSTALLER})

@@ -96,21 +96,16 @@ class Starter(ABC):
         """Return the state of the job. Nothing is changed."""
 
     @abstractmethod
-    def write(self, name: str, lines: Sequence[str]) -> None:
-        """Write a file of the job. Raises CommandFailed with exit code 9 if the job has started."""
-
     def write_all(self, texts: Mapping[str, Sequence[str]]) -> None:
-        """Write files of the job in this order, as ``write`` does. ``texts``: name -> lines."""
-        for name, lines in texts.items():
-            self.write(name, lines)
+        """Write files in this order (name -> lines). Raises CommandFailed with exit code 9 if the job has started."""
 
     @abstractmethod
     def create(self, account: str, password: str) -> None:
-        """Register the job with Windows, so that ``run`` can start it. Raises the same error as ``write``."""
+        """Register the job with Windows, so that ``run`` can start it. Raises the same error as ``write_all``."""
 
     @abstractmethod
     def arm(self) -> None:
-        """Create the token. Raises the same error as ``write``."""
+        """Create the token. Raises the same error as ``write_all``."""
 
     @abstractmethod
     def disarm(self) -> bool:
@@ -195,10 +190,6 @@ class ScheduledTask(Starter):
     def _unless_started(self, line: str) -> str:
         """Return the line, with exit code 9 instead if the job has started, as another run may have done."""
         return f"if exist {quote(self.path('started.txt'))} (exit 9) else ({line})"
-
-    def write(self, name: str, lines: Sequence[str]) -> None:
-        """Write a file of the job by cmd.exe."""
-        self.write_all({name: lines})
 
     def write_all(self, texts: Mapping[str, Sequence[str]]) -> None:
         """Write files of the job by cmd.exe, in one call if they fit."""

@@ -13,13 +13,12 @@ from collections.abc import Iterable
 
 from ..errors import Refused, Unreadable
 from ..models import Output, Service
+from ..rights import ADMINISTRATORS
 from ..wmi_fields import Row, rows, services_of
 from . import output as console
 from .commands import command, quote
 lazy from ..session import Session
 
-ADMINISTRATORS = "S-1-5-32-544"
-"""The local group of administrators, whatever its name on the host [V, MS, well-known security identifiers]."""
 _SERVICES_QUERY = ("service", "DisplayName,Name,StartMode,State")
 _DRIVES_QUERY = ("logicaldisk", "DeviceID,FreeSpace")
 _TIME_QUERY = ("os", "LocalDateTime")

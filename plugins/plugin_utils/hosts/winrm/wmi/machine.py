@@ -11,6 +11,7 @@ from ...console import eventlog, machine
 from ...console.files import version_of
 from ...errors import Unreadable
 from ...models import Event, Mounted, Service
+from ...rights import ADMINISTRATORS
 from ...typed_fields import readable
 from ...wmi_fields import event_of, fields, services_of
 from .client import Wmi
@@ -102,7 +103,7 @@ def file_version(wmi: Wmi, path: str) -> str | None:
 
 def administrators(wmi: Wmi) -> str | None:
     """Return the name of the local group of administrators."""
-    condition = f"LocalAccount=TRUE AND SID={literal(machine.ADMINISTRATORS)}"
+    condition = f"LocalAccount=TRUE AND SID={literal(ADMINISTRATORS)}"
     rows = wmi.read(f"SELECT Name FROM Win32_Group WHERE {condition}")
     return rows[0]["Name"] if rows else None
 

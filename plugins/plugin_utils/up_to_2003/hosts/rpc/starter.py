@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Detached jobs on hosts without schtasks.exe. A temporary service with the job's account starts each job once."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 
 from ....hosts.console.job_starter import JobReading, Starter, Trial
@@ -70,7 +70,12 @@ class ServiceStarter(Starter):
         if link.files.entry(self.path("started.txt")) is not None:
             raise CommandFailed(f"the job in {self.folder} on {self.session.host} has started", exit_code=9)
 
-    def write(self, name: str, lines: Sequence[str]) -> None:
+    def write_all(self, texts: Mapping[str, Sequence[str]]) -> None:
+        """Write files of the job one after the other."""
+        for name, lines in texts.items():
+            self._write(name, lines)
+
+    def _write(self, name: str, lines: Sequence[str]) -> None:
         """Write a file of the job by SMB, first under another name."""
         self.session.check_text("\n".join(lines))
         data = "".join(f"{line}\r\n" for line in lines).encode(self.session.encoding)
