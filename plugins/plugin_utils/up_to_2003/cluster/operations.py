@@ -320,28 +320,23 @@ def bring_online(
             return Reading("done", snapshot, "partial")
         return Reading("unchanged", snapshot, f"{', '.join(still_offline)} stay offline", _CHECK_EVENT_LOGS)
 
-    def run_online_command(line: str, resources: Sequence[str], subject: str) -> Reading:
-        nonlocal last_snapshot, equal_readings
-        last_snapshot = None
-        equal_readings = 0
-        seconds_left = remainder(timeout, session.clock.now() - started)
-        hint = _slow_start_hint(state, name, resources)
-        return run_and_wait(
-            session,
-            line,
-            lambda: read_status(resources),
-            what=f"bringing {subject} online",
-            awaited=f"{subject} to come online",
-            timeout=seconds_left,
-            hint=hint,
-        )
-
     errors: list[CommandFailed] = []
     given_up: set[str] = set()
 
     def try_online_command(kind: str, subject: str, resources: Sequence[str]) -> None:
+        nonlocal last_snapshot, equal_readings
+        last_snapshot = None
+        equal_readings = 0
         try:
-            run_online_command(command("cluster", kind, quote(subject), switch("on")), resources, subject)
+            run_and_wait(
+                session,
+                command("cluster", kind, quote(subject), switch("on")),
+                partial(read_status, resources),
+                what=f"bringing {subject} online",
+                awaited=f"{subject} to come online",
+                timeout=remainder(timeout, session.clock.now() - started),
+                hint=_slow_start_hint(state, name, resources),
+            )
         except CommandFailed as error:
             failed = [resource for resource in resources if current.resources[resource].state == "failed"]
             if kind == "group" and _was_refused(error, failed, state):

@@ -142,8 +142,6 @@ def _ldif_line(name: str, value: bytes) -> str:
 
 def _fold_line(line: str) -> list[str]:
     """Split a long line. Each continuation begins with a blank."""
-    if len(line) <= _LDIF_WIDTH:
-        return [line]
     rest = line[_LDIF_WIDTH:]
     return [
         line[:_LDIF_WIDTH],

@@ -16,6 +16,7 @@ Services that are stopped for this, or that ran before a setup, are saved in the
 """
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
 from ....exchange.catalogue.load import builtin_updates, fill_command_line, fill_folder
@@ -170,40 +171,31 @@ def _setup_job(session: Session, name: str) -> SetupJob:
     return SetupJob(session, job_folder(session, name), f"mailops-addon-{name}", f"the setup of {title}")
 
 
+@dataclass
 class _AddonUpgrade:
     """The upgrade of one add-on."""
 
-    def __init__(
-        self,
-        session: Session,
-        name: str,
-        update: Update,
-        source: str | None,
-        package: str | Callable[[], str | None] | None,
-        account: str | None,
-        password: str | None,
-        service_timeout: float,
-        limit: Deadline,
-    ) -> None:
-        self.session = session
-        self.name = name
-        self.update = update
-        self.package = package
-        self.account = account
-        self.password = password
-        self.service_timeout = service_timeout
-        self.limit = limit
-        self.addon_data: dict[str, Any] = exchange55_data()["addons"][name]
-        root = (source or rf"{session.run_path(update['id'])}\files").rstrip("\\")
+    session: Session
+    name: str
+    update: Update
+    source: str | None
+    package: str | Callable[[], str | None] | None
+    account: str | None
+    password: str | None = field(repr=False)
+    service_timeout: float
+    limit: Deadline
+
+    def __post_init__(self) -> None:
+        self.addon_data: dict[str, Any] = exchange55_data()["addons"][self.name]
+        root = (self.source or rf"{self.session.run_path(self.update['id'])}\files").rstrip("\\")
         self.folder = rf"{root}\{self.addon_data['folder']}"
-        self.source_given = source is not None
-        self.unpacks = source is None and has_own_extract(update)
-        self.setup_job = _setup_job(session, name)
+        self.unpacks = self.source is None and has_own_extract(self.update)
+        self.setup_job = _setup_job(self.session, self.name)
         self.job_is_running = False
 
     def has_source(self) -> bool:
         """Return whether the site has named a folder or a line that unpacks, or the files are there anyway."""
-        if self.source_given or self.unpacks:
+        if self.source is not None or self.unpacks:
             return True
         program = self.addon_data.get("setup") or self.addon_data["files"][-1]
         return self.session.file_size(f"{self.folder}\\{program}") is not None

@@ -326,7 +326,7 @@ def _running_services(session: Session, names: Iterable[str]) -> list[str]:
 
 
 def _is_core(name: str) -> bool:
-    return name.casefold() in {core.casefold() for core in exchange55_data()["services"]["core"]}
+    return is_among(name, exchange55_data()["services"]["core"])
 
 
 def _running_or_stopped(service: Service) -> ServiceState:

@@ -14,8 +14,6 @@ A turn is the update of one node. The draft is the plan in the making: it simula
 the update. ``draft.outages[...]["roll"]`` counts the user downtime during the turns.
 """
 
-from typing import Any
-
 from ....formats.states import StepName, StepPhase
 from ....rolling import host_turns
 from ....rolling.data_format import GroupLeft, Step, Turn
@@ -26,6 +24,7 @@ from ....rolling.steps import make_step, seconds
 from ....wording.counts import format_count
 from ..clusters.finish import fail_back_other_groups
 from ..clusters.moves import choose_target
+from ..clusters.turns import leftover_turns
 from .rules import nodes_without_hotfix, nodes_without_service_pack
 from .state import PRODUCT
 
@@ -46,11 +45,7 @@ def cluster_turns(draft: Draft, cluster_name: str) -> list[Turn]:
     ) or cluster.up != frozenset(cluster.hosts)
     turns = _service_pack_turns(draft, cluster_name) if is_for_service_pack else _hotfix_turns(draft, cluster_name)
     # Files that an earlier run has left on a node can wait until users have their mail again.
-    for node in cluster.nodes:
-        host = cluster.hosts[node]
-        if host_turns.has_leftover_work(draft, draft.model.hosts[host]):
-            turns.append(host_turns.leftover_turn(draft, host))
-    return turns
+    return turns + leftover_turns(draft, cluster_name, cluster.nodes)
 
 
 def finish_cluster(draft: Draft, cluster_name: str) -> tuple[str, list[Step]]:
@@ -231,9 +226,7 @@ def _hotfix_turn(draft: Draft, cluster_name: str, node: str) -> Turn:
     steps = host_turns.stop_services(draft, host)
     if group.state in (ONLINE, MIXED):
         step_reason = "The hotfix is installed while Exchange is offline; its disks stay online."
-        steps.append(
-            _group_step(draft, "take_offline", cluster_name, host, "free", step_reason, {"state": "partially_online"})
-        )
+        steps.append(_group_step(draft, "take_offline", cluster_name, host, "free", step_reason))
     reason = f"{node} owns {group.name}: the hotfix is installed where its disks are."
     if group.owner != node:
         reason = f"{group.name} is moved to {node} offline: the hotfix is installed where its disks are."
@@ -273,31 +266,19 @@ def _bring_online_at_home(draft: Draft, cluster_name: str, host: str) -> list[St
     if group.owner != home:
         if group.state in (ONLINE, MIXED):
             reason = f"It belongs on {home}, and moves offline only."
-            steps.append(
-                _group_step(
-                    draft, "take_offline", cluster_name, host, "bring_over", reason, {"state": "partially_online"}
-                )
-            )
+            steps.append(_group_step(draft, "take_offline", cluster_name, host, "bring_over", reason))
         reason = f"{home} is where {group.name} belongs."
         steps.append(_move_step(draft, cluster_name, host, home, "bring_over", reason))
     if _exchange_group(draft.cluster(cluster_name)).state != ONLINE:
         reason = "Every node has the hotfix."
-        steps.append(_group_step(draft, "bring_online", cluster_name, host, "bring_over", reason, {"state": "online"}))
+        steps.append(_group_step(draft, "bring_online", cluster_name, host, "bring_over", reason))
     return [*steps, _verify_step(draft, cluster_name, host)]
 
 
 # Steps
 
 
-def _group_step(
-    draft: Draft,
-    step_name: StepName,
-    cluster_name: str,
-    host: str,
-    phase: StepPhase,
-    reason: str,
-    after: dict[str, Any],
-) -> Step:
+def _group_step(draft: Draft, step_name: StepName, cluster_name: str, host: str, phase: StepPhase, reason: str) -> Step:
     """Add a step that takes the group offline or brings it online."""
     group = _exchange_group(draft.cluster(cluster_name))
     hosts = draft.cluster(cluster_name).hosts
@@ -308,7 +289,7 @@ def _group_step(
         phase,
         reason,
         {"state": group.reported_state},
-        after,
+        {"state": "online" if step_name == "bring_online" else "partially_online"},
         cluster=cluster_name,
         group=group.name,
         turn=host,
