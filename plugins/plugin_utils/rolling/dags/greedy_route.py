@@ -10,7 +10,7 @@ have few active ones. Then other orders are tried, and in a tiny group all of th
 """
 
 from collections import Counter, deque
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 
 from .optimal_route import fewest_moves
 from .placement_rules import Move, NoWay, PlacementRules, Stage, count_moves, to_go
@@ -30,7 +30,8 @@ def find_route(
     order = [stage.member for stage in plain] or sorted(waiting, key=lambda member: (member != away, member))
     rounds = [frozenset({member}) for member in order if member]
     route = TurnOrder(rules, homes, lambda members: len(members) < 2, int(away is not None)).find(rounds)
-    if plain and _ends(rules, plain) == dict(homes) and (route is None or count_moves(plain) < count_moves(route)):
+    ends_at_home = plain and final_members(rules, plain) == dict(homes)
+    if ends_at_home and (route is None or count_moves(plain) < count_moves(route)):
         route = plain
     if route is None or count_moves(route) > least:
         # In a better solution, a database may move only for a moment, to make room for another one.
@@ -51,7 +52,7 @@ def _search_greedily(
         return [], error
 
 
-def _ends(rules: PlacementRules, stages: Sequence[Stage]) -> dict[str, str]:
+def final_members(rules: PlacementRules, stages: Sequence[Stage]) -> dict[str, str]:
     """Return where each database is active after these stages."""
     return {**rules.start, **{name: goal for stage in stages for name, goal in stage.moves}}
 
@@ -90,10 +91,14 @@ class GreedySearch:
 
     def _leave(self, member: str) -> list[Move]:
         """Move all databases off a member. Those with the fewest targets choose first."""
+
+        def goals_of(name: str) -> list[str]:
+            return [goal for goal in self.rules.targets[name][self.at[name]] if goal != member]
+
         here = [name for name, at in self.at.items() if at == member]
         moves = []
         for name in sorted(here, key=lambda name: (len(self.rules.targets[name][member]), name)):
-            chain = self._chain(name, member)
+            chain = self._chain(name, goals_of, self._rank)
             if chain is None:
                 raise NoWay(name, member)
             for each in chain:
@@ -101,16 +106,18 @@ class GreedySearch:
             moves += chain
         return moves
 
-    def _chain(self, name: str, member: str) -> list[Move] | None:
-        """Return the moves that bring a database off ``member``: those that make room for it, then its own."""
+    def _chain(
+        self, name: str, goals_of: Callable[[str], list[str]], rank: Callable[[str, str], tuple[int | str, ...]]
+    ) -> list[Move] | None:
+        """Return the moves that bring a database off its member: those that make room for it, then its own."""
         came: dict[str, tuple[str, str] | None] = {name: None}
         queue = deque([name])
         while queue:
             mover = queue.popleft()
-            goals = [goal for goal in self.rules.targets[mover][self.at[mover]] if goal != member]
+            goals = goals_of(mover)
             free = [goal for goal in goals if self.rules.has_room(goal, self.load[goal])]
             if free:
-                chain = [(mover, min(free, key=lambda goal: self._rank(mover, goal)))]
+                chain = [(mover, min(free, key=lambda goal: rank(mover, goal)))]
                 while (before := came[mover]) is not None:
                     chain.append(before)
                     mover = before[0]

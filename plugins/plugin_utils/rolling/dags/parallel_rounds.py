@@ -8,7 +8,7 @@ All members of a round give away their databases at the same time, each in its o
 must not wait for those of another one, and must not lead to a member that leaves in the same round.
 """
 
-from collections import Counter, deque
+from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 
 from .greedy_route import GreedySearch, find_route
@@ -134,26 +134,16 @@ class _GreedyRounds(GreedySearch):
     def _find_place(self, name: str, number: int, begun: Mapping[str, str]) -> None:
         """Move a database to a member that stays in service. If necessary, others make room for it."""
         out = self._rounds[number]
-        came: dict[str, tuple[str, str] | None] = {name: None}
-        queue = deque([name])
-        while queue:
-            mover = queue.popleft()
-            stood = begun[mover]
-            goals = [goal for goal in (stood, *self.rules.targets[mover][stood]) if goal not in (*out, self.at[mover])]
-            free = [goal for goal in goals if self.rules.has_room(goal, self.load[goal])]
-            if free:
-                self.move(mover, min(free, key=lambda goal: self._price(mover, goal, number)))
-                while (before := came[mover]) is not None:
-                    mover, goal = before
-                    self.move(mover, goal)
-                return
 
-            for goal in (goal for goal in goals if self.rules.has_room(goal, self.load[goal] - 1)):
-                for other, at in self.at.items():
-                    if at == goal and other not in came:
-                        came[other] = (mover, goal)
-                        queue.append(other)
-        raise NoWay(name, begun[name])
+        def goals_of(mover: str) -> list[str]:
+            stood = begun[mover]
+            return [goal for goal in (stood, *self.rules.targets[mover][stood]) if goal not in (*out, self.at[mover])]
+
+        chain = self._chain(name, goals_of, lambda mover, goal: self._price(mover, goal, number))
+        if chain is None:
+            raise NoWay(name, begun[name])
+        for each in chain:
+            self.move(*each)
 
     def _price(self, name: str, goal: str, number: int) -> tuple[int, bool, int, int, str]:
         """Return the price of a target; a lower one is better.

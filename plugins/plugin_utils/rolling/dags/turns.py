@@ -24,14 +24,14 @@ from ...updates.problems import NoPlan, Problems, problem
 from ...wording.lists import summarise_names
 from ..data_format import Step, Turn
 from ..draft import Draft
-from ..front_ends import pools_updated_one_by_one
+from ..front_ends import pool_members_in_run, pools_updated_one_by_one
 from ..host_turns import has_leftover_work, leftover_turn, needs_turn, server_turn
 from ..mailbox_server import maintenance_of
 from ..model import Host, Model, PlannerError
 from ..options import MOST
 from .approved_route import keep_stages, read_stages
 from .automatic_failback import members_short_of_room
-from .greedy_route import find_route
+from .greedy_route import final_members, find_route
 from .members import with_member_in_service
 from .operator_limits import describe_standby_use
 from .parallel_rounds import find_rounds
@@ -199,7 +199,7 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
         )
     _mention_witness(draft, name)
     _mention_few_copies(draft, name, remaining_copies)
-    _mention_missed_failbacks(draft, name, rules, stages, failback)
+    _mention_missed_failbacks(draft, name, rules, [*stages, failback])
     return turns
 
 
@@ -241,10 +241,7 @@ def _pause_failback(draft: Draft, name: str, turns: Sequence[Turn], short_of_roo
 
 def _pools_within_dag(draft: Draft, members: Mapping[str, Host]) -> list[Round]:
     """Return the load-balanced pools that only have members of the DAG. One member of each set has to serve."""
-    members_by_pool: dict[str, set[str]] = {}
-    for host in draft.model.hosts.values():
-        if host.pool:
-            members_by_pool.setdefault(host.pool, set()).add(host.name)
+    members_by_pool = pool_members_in_run(draft.model.hosts.values())
     serial_pools = pools_updated_one_by_one(draft.model.hosts.values())
     return _sets_within_dag(members, [servers for name, servers in members_by_pool.items() if name in serial_pools])
 
@@ -400,18 +397,13 @@ def _mention_few_copies(draft: Draft, name: str, remaining_copies: Mapping[str, 
     ]
 
 
-def _mention_missed_failbacks(
-    draft: Draft, name: str, rules: PlacementRules, stages: Sequence[Stage], failback: Stage
-) -> None:
+def _mention_missed_failbacks(draft: Draft, name: str, rules: PlacementRules, stages: Sequence[Stage]) -> None:
     """Add notices for databases that do not end where they belong."""
     preferred = _preferred_members(draft, name)
-    final_members = dict(rules.start)
-    for stage in (*stages, failback):
-        final_members.update(stage.moves)
     draft.notices += [
         f"{database} of {name} ends on {member}, not on {preferred[database][0]}: its copy there cannot be "
         f"activated, or {preferred[database][0]} has its maximum of active databases."
-        for database, member in final_members.items()
+        for database, member in final_members(rules, stages).items()
         if preferred[database] and member != preferred[database][0]
     ]
 
