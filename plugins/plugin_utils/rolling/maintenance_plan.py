@@ -8,7 +8,7 @@ from hashlib import sha256
 from typing import Final, NamedTuple
 
 from ..formats.states import StepName, StepPhase
-from .data_format import Plan, Step, Turn
+from .data_format import Plan, Step, Turn, no_plan
 
 UPDATE: Final = "maintenance"
 """The key that stands for the update. By this a hook can tell maintenance from an update."""
@@ -45,6 +45,7 @@ def plan_maintenance(
     steps = _steps(host, dag, [_BEGIN, _RESTART, _END] if restarts else [_BEGIN, _END])
     digest = sha256(f"maintenance of {host}".encode()).hexdigest()
     return {
+        **no_plan(),
         "update": UPDATE,
         "updates": [UPDATE],
         "entries": [
@@ -69,37 +70,12 @@ def plan_maintenance(
         "steps": steps,
         "hooks": list(hooks),
         "left_out": list(other_hosts),
-        # The other keys are empty.
-        "begun": [],
+        # The other keys are empty. These are optional, so no_plan lacks them.
         "by_hand": {"setup": False, "upgrade": False, "updates": []},
-        "clusters": {},
         "content": [],
-        "databases": {},
-        "due": [],
-        "final": {"hosts": {}, "clusters": {}},
-        "finish": {},
-        "first_owners": {},
-        "front_waves": 0,
-        "in_directory": {},
         "lacking": {},
-        "load_balanced": {},
-        "members": {},
         "newer": {},
-        "not_back": "",
-        "notices": [],
-        "options": {},
-        "outages": {},
-        "peers": {},
-        "predicted": {"hosts": {}, "groups": {}},
-        "prepare": {},
-        "prerequisites": [],
-        "resumes": False,
-        "sets": {},
-        "setup_at_work": [],
-        "sites": {},
-        "staying": [],
         "unproven": [],
-        "virtual_servers": {},
     }
 
 
