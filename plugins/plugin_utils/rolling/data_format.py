@@ -499,6 +499,12 @@ def no_plan() -> Plan:
     return read_plan({}, "plan")
 
 
+def turn_steps(turn: Turn) -> list[Step]:
+    """Return the steps of a turn in the order of the plan, including those of virtual servers."""
+    moved = [step for server in turn["virtual_servers"] for step in server["steps"]]
+    return [*turn["steps"], *moved, *turn["after"]]
+
+
 def is_modern_turn(turn: Turn) -> bool:
     """Return whether a turn is that of a server with Exchange 2013 or later."""
     return "shells" in turn

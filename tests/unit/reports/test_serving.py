@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.manu
     describe_later_step_in_outage,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule, turn_steps
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.upcoming_steps import (
     describe_next_steps,
     plan_parts,
@@ -25,6 +25,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.upco
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.recorded_steps import took_effect_at
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import turn_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import HostState
 from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import turn_steps
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import turn_steps
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import (
     FOR_SP2,

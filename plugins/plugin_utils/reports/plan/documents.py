@@ -15,7 +15,7 @@ from jinja2 import Environment
 from ...formats import run_clock
 from ...rolling.approval import plan_differences
 from ...rolling.content import used_content
-from ...rolling.data_format import Plan, Step
+from ...rolling.data_format import Plan, Step, turn_steps
 from ...rolling.digest import same_steps
 from ...rolling.late_copies import copies_at
 from ...updates.rollback import rollback_plans
@@ -36,7 +36,6 @@ from ..times import format_date, to_timestamp
 from .group_completion import groups_finished_after
 from .manual_tasks import completion_times, list_manual_tasks
 from .runbook import describe_finishing, describe_size, nothing_to_install
-from .schedule import turn_steps
 from .window_fit import Clock, describe_fit, describe_window
 
 _MARKDOWN = re.compile(r"([\\`*_{}\[\]<>#|&~$])")

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ...formats.rules import describe_wait
 from ...formats.states import StepName
-from ...rolling.data_format import Failback, Plan, Step, Turn
+from ...rolling.data_format import Failback, Plan, Step, Turn, turn_steps
 from ...rolling.late_copies import copies_at
 from ...updates.kinds import kind_of
 from ...updates.rollback import rollback_plans
@@ -26,7 +26,7 @@ from ..rollback import headline_updates, planned_hosts_by_update
 from ..service_gaps import tools_only_hosts
 from .group_completion import groups_finished_after, period_of_steps
 from .manual_tasks import completion_times, list_manual_tasks
-from .schedule import make_schedule, turn_steps
+from .schedule import make_schedule
 from .window_fit import Clock, window_lines
 
 _DAG_FINISHING_STEPS: frozenset[StepName] = frozenset({"move_database_home", "remove_databases_note"})

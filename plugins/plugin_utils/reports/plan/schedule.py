@@ -14,7 +14,7 @@ from itertools import groupby
 from operator import itemgetter
 
 from ...formats.states import StepName
-from ...rolling.data_format import Plan, Step, Turn
+from ...rolling.data_format import Plan, Step, Turn, turn_steps
 from ...rolling.late_copies import copies_at, waits_for_copies
 from ...rolling.steps import MOVES
 from ..data_format import Completion, OperatorTime, Period, Schedule, ScheduledOutage
@@ -90,14 +90,6 @@ def _as_scheduled_outages(gaps_by_name: Mapping[str, Sequence[Gap]]) -> dict[str
         name: [{"from": gap.begin, "to": gap.end, "part": "update"} for gap in gaps]
         for name, gaps in gaps_by_name.items()
     }
-
-
-def turn_steps(turn: Turn) -> list[Step]:
-    """Return all steps of a turn in their order."""
-    steps = list(turn["steps"])
-    for server in turn["virtual_servers"]:
-        steps += server["steps"]
-    return [*steps, *turn["after"]]
 
 
 class _StepTimer:

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Sequence
 from typing import Any, NamedTuple
 
 from ...formats import run_clock
-from ...rolling.data_format import Plan, Step
+from ...rolling.data_format import Plan, Step, turn_steps
 from ...rolling.late_copies import copies_at, waits_for_copies
 from ...rolling.steps import DATABASE_MOVES, MOVES
 from ..data_format import Period, Schedule
@@ -16,7 +16,6 @@ from ..expected_outages import expected_outages, outage_events
 from ..times import local_time
 from .group_completion import groups_finished_after, period_of_steps
 from .runbook import LATE_COPIES, PREPARATION, describe_finishing
-from .schedule import turn_steps
 from .window_fit import Clock
 
 STEP_INDENT = len("22:48 ")

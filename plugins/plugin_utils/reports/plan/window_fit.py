@@ -9,12 +9,11 @@ from datetime import UTC, datetime, tzinfo
 from zoneinfo import ZoneInfo
 
 from ...formats import run_clock
-from ...rolling.data_format import Plan
+from ...rolling.data_format import Plan, turn_steps
 from ...wording.durations import format_offset
 from ...wording.lists import summarise_names
 from ..data_format import Schedule, WindowFit
 from .group_completion import period_of_steps
-from .schedule import turn_steps
 
 
 def find_late_servers(plan: Plan, schedule: Schedule, seconds: float) -> list[str]:

@@ -6,11 +6,10 @@
 
 from collections.abc import Collection, Mapping, Sequence
 
-from ...rolling.data_format import Plan, Step
+from ...rolling.data_format import Plan, Step, turn_steps
 from ...wording.lists import summarise_names
 from ..data_format import ChangeRecord, RecordedStep
 from ..mail import current_mail_tests, has_failed_mail_test
-from ..plan.schedule import turn_steps
 from ..recorded_steps import step_from_result
 from ..service_gaps import OUTAGE_KINDS
 from .unknowns import is_in_doubt

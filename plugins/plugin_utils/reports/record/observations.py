@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from ...formats.host import HostFacts, no_exchange
 from ...formats.results import FollowUp
 from ...formats.states import AUTOMATIC_BUT_STOPPED
-from ...rolling.data_format import Plan, Step
+from ...rolling.data_format import Plan, Step, turn_steps
 from ...rolling.steps import DATABASE_MOVES, MOVES
 from ...updates.saved_progress import is_held_out, saved_progress
 from ...updates.service_table import WEB_SERVICE
@@ -24,7 +24,6 @@ from ..data_format import (
     RecordedStep,
     ReplacedStep,
 )
-from ..plan.schedule import turn_steps
 from ..service_gaps import END_MAINTENANCE, JOIN_POOL, Gap, tools_only_hosts
 from ..times import timestamp_or_default
 from .failure_status import PUT_BACK
