@@ -63,7 +63,7 @@ def planned_hosts_by_update(plan: Plan) -> dict[str, set[str]]:
         if key := _update_of(step, plan["virtual_servers"]):
             # At the end, any node of the cluster may own the virtual server.
             nodes = [host for host, cluster in plan["clusters"].items() if cluster == step["cluster"]]
-            hosts.setdefault(key, set()).update(nodes if _upgrades_virtual_server(step) else [step["host"]])
+            hosts.setdefault(key, set()).update(nodes if upgrades_virtual_server(step) else [step["host"]])
     return hosts
 
 
@@ -88,10 +88,10 @@ def _update_of(step: Step | RecordedStep, update_by_cluster: Mapping[str, str | 
         return step["object"]
     if step["step"] == "note_backup_due" and "after" in step:
         return step["after"].get("backup_due")
-    return update_by_cluster.get(step["cluster"] or "") if _upgrades_virtual_server(step) else None
+    return update_by_cluster.get(step["cluster"] or "") if upgrades_virtual_server(step) else None
 
 
-def _upgrades_virtual_server(step: Step | RecordedStep) -> bool:
+def upgrades_virtual_server(step: Step | RecordedStep) -> bool:
     """Return whether a step upgrades a virtual server. With Exchange 2000, bringing it online does that."""
     return step["step"] == "upgrade_virtual_server" or bool(step.get("upgrades") and step.get("version"))
 

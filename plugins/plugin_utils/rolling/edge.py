@@ -16,12 +16,12 @@ from ..formats.host import DirectoryServer, HostFacts, no_exchange
 from ..formats.results import FollowUp
 from ..formats.rules import Name
 from ..updates.kinds import kind_of
-from ..updates.security import MODERN_PRODUCTS
 from ..updates.server_state import ServerState, is_out_of_service, server_state
 from ..wording.follow_up_tasks import task_for
 from .data_format import Turn
 from .draft import Draft
 from .model import Host, Model
+from .sites import is_mailbox_server
 from .waves import assign_wave
 
 
@@ -97,11 +97,7 @@ def _has_no_mailbox_server(model: Model, edge: Host, others: Sequence[Turn], wav
 
     A subscribed one hands its mail to those of its own site [V, Microsoft's "Edge Subscriptions"].
     """
-    mailbox_servers = [
-        host
-        for host in model.hosts.values()
-        if host.product in MODERN_PRODUCTS and not (host.edge or host.tools_only or host.client_access)
-    ]
+    mailbox_servers = [host for host in model.hosts.values() if is_mailbox_server(host)]
     next_hops = [host for host in mailbox_servers if edge.site and host.site == edge.site] or mailbox_servers
     unavailable = {
         turn["host"]

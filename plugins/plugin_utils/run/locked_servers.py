@@ -12,7 +12,7 @@ from itertools import product
 
 from ..formats.dag import MemberFacts
 from ..formats.estate import Estate, directory_servers
-from ..formats.host import DirectoryServer, Exchange, HostFacts, no_exchange, no_facts
+from ..formats.host import DirectoryServer, no_exchange, no_facts
 from ..formats.incoming import read_as
 from ..rolling.data_format import Plan
 from ..updates.procedures import PROCEDURES
@@ -52,16 +52,12 @@ def computer_names(estate: Estate) -> dict[str, str]:
     return {server.name: server.computer for server in servers}
 
 
-def _exchange_of(host: str, hosts: Mapping[str, HostFacts]) -> Exchange:
-    return hosts[host]["exchange"] if host in hosts and "exchange" in hosts[host] else no_exchange()
-
-
 def _places_of(host: str, computer: str, estate: Estate) -> set[Place]:
     """Return the DAGs, clusters, pools and sites in which other servers take over from a server."""
     facts = estate["hosts"].get(host) or no_facts()
     entry = directory_servers(estate).get(computer) or read_as(DirectoryServer, {}, computer)
     pool = (facts["rotation"] or {}).get("set") or estate["absent_sets"].get(host)
-    exchange = _exchange_of(host, estate["hosts"])
+    exchange = facts.get("exchange") or no_exchange()
     role = exchange["role"] or entry["role"]
 
     dags = estate["dags"]

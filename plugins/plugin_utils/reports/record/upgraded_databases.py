@@ -9,6 +9,7 @@ from typing import Any
 
 from ...rolling.data_format import Plan
 from ..data_format import RecordedStep
+from ..rollback import upgrades_virtual_server
 
 
 def upgraded_virtual_servers(
@@ -29,8 +30,7 @@ def upgraded_virtual_servers(
     upgraded: dict[str, bool | None] = {}
     for planned in plan["steps"]:
         # With Exchange 2000, the step that brings a virtual server online on a newer node has its new version.
-        upgrades_itself = planned.get("upgrades") and planned.get("version")
-        if planned["step"] != "upgrade_virtual_server" and not upgrades_itself:
+        if not upgrades_virtual_server(planned):
             continue
 
         name = f"{planned['cluster']}/{planned['object']}"
