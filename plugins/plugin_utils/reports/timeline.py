@@ -90,8 +90,6 @@ class Timeline(TypedDict):
 
     width: float
     height: float
-    left: float
-    right: float
     top: float
     bottom: float
     ticks: list[Tick]
@@ -148,8 +146,6 @@ def draw_timeline(record: Activity, *, relative: bool = False) -> Timeline | Non
     return {
         "width": WIDTH,
         "height": y + 30,
-        "left": GUTTER,
-        "right": WIDTH - RIGHT_MARGIN,
         "top": TOP_MARGIN - 4,
         "bottom": y + 2,
         "ticks": scale.ticks(),

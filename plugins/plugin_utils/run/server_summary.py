@@ -39,8 +39,6 @@ class Summary(TypedDict):
     """Automatic services of Exchange that did not run."""
     to_finish: list[str]
     """Updates whose installer is running, or has to be resumed before Exchange works again."""
-    installing: bool
-    """An installer is running."""
     busy: bool
     """An installer is running, or is about to start."""
     restart_pending: bool
@@ -80,7 +78,6 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
         "left_alone": _why_left_alone(state, facts),
         "stopped_services": stopped_services(facts),
         "to_finish": [key for key, job in jobs.items() if _has_to_be_finished(job, exchange)],
-        "installing": any(job["phase"] == "running" for job in jobs.values()),
         "busy": any(job["phase"] in BUSY_PHASES for job in jobs.values()),
         "restart_pending": saved_progress(facts).restart_pending,
         "saved_health": saved_health or {},

@@ -18,7 +18,7 @@ def summary_of(**facts):
 @pytest.mark.parametrize(
     ("job", "unfinished_setup", "answers"),
     [
-        ({"phase": "running"}, "", ["to_finish", "installing", "busy"]),
+        ({"phase": "running"}, "", ["to_finish", "busy"]),
         ({"phase": "armed"}, "upgrade", ["busy"]),
         ({"phase": "finished"}, "", []),
         ({"phase": "finished"}, "upgrade", ["to_finish"]),
@@ -30,7 +30,7 @@ def summary_of(**facts):
 def test_the_installations_that_have_to_be_finished(job, unfinished_setup, answers):
     jobs = {"update": job, "other": {"phase": "none"}, "unread": {}}
     summary = summary_of(exchange={**SE, "unfinished_setup": unfinished_setup}, installations=jobs)
-    assert [key for key in ("to_finish", "installing", "busy") if summary[key]] == answers
+    assert [key for key in ("to_finish", "busy") if summary[key]] == answers
 
 
 STOPPED = {"services": {"MSExchangeIS": {"state": "stopped", "start_type": "auto"}}}
