@@ -32,6 +32,7 @@ from .check import (
     WHOLE_FILE,
     CatalogueError,
 )
+from .merging import mapping_in
 
 GUIDE = "security_update_guide"
 """Key of Microsoft's published builds, which ``guide_file.py`` parses. It cannot be the id of an update."""
@@ -310,9 +311,8 @@ def with_files(file: CatalogueFile, update: Update, folders: Folders, *, needed:
 
 def listed_hash(file: CatalogueFile, key: str, name: str, folders: Folders) -> str:
     """Return the hash that a file has for the package ``name`` of an update, or "". Raises CatalogueError."""
-    package = file.entries.get(key, {}).get("package")
     search_folders = _with_folder_of(file, folders)
-    value = str(package.get("sha256") or "") if isinstance(package, Mapping) else ""
+    value = str(mapping_in(file.entries.get(key, {}), "package").get("sha256") or "")
     if not (_is_hash_file(value) and exists(value, search_folders)):
         return value
     return str(_convert(file, f"{key}.package.sha256", lambda path: _hash_in_file(path, [name], search_folders), value))

@@ -14,7 +14,7 @@ from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.versions import build_numbers
 from .builds import load_data
 from .directory_levels import cumulative_update_key
-from .merging import merge
+from .merging import mapping_in, merge
 from .modern_exchange import product_of
 
 _SOURCE = "Microsoft's table of build numbers"
@@ -74,8 +74,7 @@ def new_entry(build: str, name: str | None = None) -> dict[str, Any]:
 
 def complete_new_entry(key: str, entry: Mapping[str, Any]) -> Mapping[str, Any]:
     """Complete a custom entry that gives only build and medium of a new update. Return any other entry as it is."""
-    package = entry.get("package")
-    path = str(package.get("path") or "") if isinstance(package, Mapping) else ""
+    path = str(mapping_in(entry, "package").get("path") or "")
     if (
         "kind" in entry
         or not has_four_part_build(entry)
@@ -125,8 +124,8 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
     if not kind_of(entry).is_cumulative_update:
         return dict(entry)
     data = load_data("cumulative_setup.yml")
-    chosen = entry.get("choices") if isinstance(entry.get("choices"), Mapping) else {}
-    switches = {name: data["choices"].get(name, {}).get(value, "") for name, value in (chosen or {}).items()}
+    chosen = mapping_in(entry, "choices")
+    switches = {name: data["choices"].get(name, {}).get(value, "") for name, value in chosen.items()}
     licence = switches.pop("diagnostic_data", data["licence"])
     command = " ".join(filter(None, [data["every"]["command"], licence, *switches.values()]))
     # If the directory is prepared before that choice is made, no diagnostic data is sent.

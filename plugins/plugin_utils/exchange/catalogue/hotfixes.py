@@ -20,6 +20,7 @@ from ...updates.procedures import procedure_for, procedure_of
 from ...updates.unattended import falls_back_to_operator
 from .builds import load_data
 from .check import KEYS_OF_NEW_ENTRY
+from .merging import mapping_in
 
 _NAME = re.compile(r"exchange(?P<version>55|2000|2003)(?:-sp(?P<service_pack>[0-4]))?-kb(?P<number>[0-9]{6,7}[a-z]?)")
 _SAFEGUARDS = {
@@ -145,9 +146,7 @@ def _can_be_proved(package: Mapping[str, Any]) -> bool:
 
 def _file_name(entry: Mapping[str, Any]) -> str:
     """Return the name of the file that would run, or "". ``package.path`` may be its folder."""
-    package = entry.get("package")
-    if not isinstance(package, Mapping):
-        return ""
+    package = mapping_in(entry, "package")
     end_of_path = re.split(r"[\\/]", str(package.get("path") or ""))[-1]
     return end_of_path if end_of_path.lower().endswith(".exe") else str(package.get("file") or "")
 

@@ -46,7 +46,7 @@ from .check import (
 from .cumulative_updates import apply_site_choices, complete_new_entry, site_choices
 from .cumulative_updates import builtin_entries as cumulative_updates
 from .cumulative_updates import with_defaults as with_cumulative_defaults
-from .merging import merge
+from .merging import mapping_in, merge
 from .package_folder import read_folder
 from .security_updates import builtin_entries as security_updates
 from .security_updates import with_defaults
@@ -106,7 +106,7 @@ def load(
         except Mistake as mistake:
             raise _locate_mistake(mistake, key, entry, sources_of_key) from None
 
-        if not any("final" in _log_in(file.entries.get(key, {})) for file in custom_files):
+        if not any("final" in mapping_in(file.entries.get(key, {}), "log") for file in custom_files):
             update["log"]["final"] = _inherited_final_phrases(update)
         if find_log_path_problem(update):
             update["log_path_source"] = _locate_key(f"{key}.log.path", sources_of_key)
@@ -173,13 +173,7 @@ def _find_hash(paths: Sequence[str], folders: Folders, key: str, name: str) -> s
 
 
 def _hash_in(entry: Mapping[str, Any]) -> Any:
-    package = entry.get("package")
-    return package.get("sha256") if isinstance(package, Mapping) else None
-
-
-def _log_in(entry: Mapping[str, Any]) -> Mapping[str, Any]:
-    log = entry.get("log")
-    return log if isinstance(log, Mapping) else {}
+    return mapping_in(entry, "package").get("sha256")
 
 
 def _without_empty_log(source: CatalogueFile, key: str) -> Mapping[str, Any]:
@@ -202,7 +196,7 @@ def _locate_key(key_path: str, sources: Sequence[CatalogueFile]) -> str:
 
 def _inherited_final_phrases(update: Update) -> list[str]:
     """Return ``log.final`` without the phrases that the site has removed from the built-in ``log.failure``."""
-    builtin_phrases = _log_in(_builtin_file().entries.get(update["id"], {})).get("failure", [])
+    builtin_phrases = mapping_in(_builtin_file().entries.get(update["id"], {}), "log").get("failure", [])
     kept = {phrase.casefold() for phrase in update["log"]["failure"]}
     return [phrase for phrase in update["log"]["final"] if phrase not in builtin_phrases or phrase.casefold() in kept]
 
@@ -282,9 +276,8 @@ def fill_folder(line: str | None, folder: str, title: str, variable: str) -> str
 
 def is_msu(update: Mapping[str, Any]) -> bool:
     """Return whether the package is a .msu, as for modern Windows."""
-    package = update.get("package")
-    names = (package.get("file"), package.get("path")) if isinstance(package, Mapping) else ()
-    return any(str(name or "").lower().endswith(".msu") for name in names)
+    package = mapping_in(update, "package")
+    return any(str(package.get(key) or "").lower().endswith(".msu") for key in ("file", "path"))
 
 
 def _complete(key: str, entry: Mapping[str, Any], known: set[str]) -> Update:

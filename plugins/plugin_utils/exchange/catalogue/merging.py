@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The one rule by which a catalogue entry is laid over another, or over the defaults of its kind."""
+"""The one rule by which a catalogue entry is laid over another, or over the defaults of its kind, and its parts."""
 
 import copy
 from collections.abc import Mapping
@@ -17,3 +17,9 @@ def merge(below: Any, above: Any) -> Any:
     if isinstance(below, Mapping) and isinstance(above, Mapping):
         return {**below, **{key: merge(below.get(key), value) for key, value in above.items()}}
     return copy.deepcopy(above)
+
+
+def mapping_in(entry: Mapping[str, Any], name: str) -> Mapping[str, Any]:
+    """Return a part of an entry that is not checked yet, such as ``package``. It is empty unless it is a mapping."""
+    part = entry.get(name)
+    return part if isinstance(part, Mapping) else {}

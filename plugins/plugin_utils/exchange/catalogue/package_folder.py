@@ -39,6 +39,7 @@ from . import cumulative_updates, security_updates
 from .catalogue_file import CatalogueFile
 from .check import WHOLE_FILE, CatalogueError
 from .directory_levels import cumulative_update_key
+from .merging import mapping_in
 from .modern_exchange import (
     MODERN_WINDOWS,
     cumulative_update_name,
@@ -580,8 +581,7 @@ def _is_msu(entry: Mapping[str, Any]) -> bool:
 
 
 def _package_name(entry: Mapping[str, Any]) -> str:
-    package = entry.get("package")
-    return str(package.get("file") or "").casefold() if isinstance(package, Mapping) else ""
+    return str(mapping_in(entry, "package").get("file") or "").casefold()
 
 
 def _is_security_update(entry: Mapping[str, Any]) -> bool:

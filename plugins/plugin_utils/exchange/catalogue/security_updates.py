@@ -14,7 +14,7 @@ from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.security import describe_release, newest_keys
 from ...updates.versions import build_numbers
 from .builds import load_data
-from .merging import merge
+from .merging import mapping_in, merge
 from .modern_exchange import describe_cumulative_update, product_and_cu, product_of
 
 _SOURCE = "Microsoft's table of build numbers and its CVE records"
@@ -106,8 +106,7 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
         return dict(entry)
     common_fields = dict(load_data("security_updates.yml")["every"])
     del common_fields["commands"], common_fields["log_folders"]
-    package = entry.get("package")
-    names = [str(package.get(key) or "") for key in ("file", "path")] if isinstance(package, Mapping) else []
+    names = [str(mapping_in(entry, "package").get(key) or "") for key in ("file", "path")]
     product = product_and_cu(entry["result"]["build"])[0]
     cumulative_update = describe_cumulative_update(entry["result"]["build"])
     title = f"{describe_release(str(entry.get('release') or 'security update'))} for {cumulative_update}"
