@@ -12,8 +12,8 @@ up to Windows Server 2003 keep format 1.
 ``formats.state_files.ServerRecord`` describes the entries, and they are checked against it.
 """
 
-from collections.abc import Container, Iterator, Mapping
-from typing import Final, Literal, TypeGuard, get_type_hints, overload
+from collections.abc import Container, Iterable, Iterator, Mapping
+from typing import Final, Literal, TypeGuard, cast, get_type_hints, overload
 
 from ...formats.components import (
     by_requester,
@@ -67,18 +67,6 @@ FORMAT_1_FILES = {
 """Entry -> its file in format 1, which does not have the other entries."""
 TRACKS_HOOKS: Final = "tracks_hooks"
 """Field of ``maintenance``. Release 1.0.0 has neither this nor a file with the pending hooks."""
-
-_ENTRIES: Final = (
-    MAINTENANCE,
-    SERVICES,
-    OTHER_SERVICES,
-    UNRECOVERED,
-    BASELINE,
-    DELIVERY_BLOCK,
-    DAG_LAYOUT,
-    ROTATION,
-    TASKS,
-)
 
 
 def commands_to_prefetch(session: Session, *entries: str) -> list[str]:
@@ -186,13 +174,9 @@ def write_entries(session: Session, entries: RecordChanges) -> None:
         remove_json(session, STATE_FILE)
 
 
-def removal_of(names: Container[str]) -> RecordChanges:
+def removal_of(names: Iterable[str]) -> RecordChanges:
     """Return the changes that remove these entries."""
-    changes: RecordChanges = {}
-    for name in _ENTRIES:
-        if name in names:
-            changes[name] = None
-    return changes
+    return cast(RecordChanges, dict.fromkeys(names))
 
 
 def _read(session: Session) -> tuple[ServerRecord, list[str]]:
