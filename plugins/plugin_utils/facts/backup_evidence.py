@@ -23,6 +23,7 @@ from functools import cache
 from ..formats.host import DatabaseBackup, EngineBackups
 from ..gates.model import read_data
 from ..hosts.models import Event
+from ..wording.names import is_among
 
 ENGINE_SOURCES = ("ESE", "ESE BACKUP", "ESE97", "ESE98", "ESENT")
 """Source names of the engine on 2000 and 2003 [R], and on 5.5 (ESE97). Captures have the query with all of them."""
@@ -63,7 +64,7 @@ def database_backups(events: Iterable[Event], now: float) -> EngineBackups:
     """
     groups: dict[str, _GroupBackups] = {}
     for event in sorted(events, key=lambda event: event.time):
-        if event.source.casefold() in _casefold_names(ENGINE_SOURCES):
+        if is_among(event.source, ENGINE_SOURCES):
             groups.setdefault(_group_name(event), _GroupBackups()).add_event(event)
     newest: dict[str, DatabaseBackup] = {}
     failed: dict[str, float] = {}
@@ -82,7 +83,7 @@ def database_backups(events: Iterable[Event], now: float) -> EngineBackups:
 
 def system_state_backup_age(events: Iterable[Event], now: float) -> float | None:
     """Return the age in hours of the newest successful system-state backup, or None if the log proves none."""
-    ntbackup_events = [event for event in events if event.source.casefold() in _casefold_names(BACKUP_SOURCES)]
+    ntbackup_events = [event for event in events if is_among(event.source, BACKUP_SOURCES)]
     # In the same second, the event with the smaller number came first.
     ntbackup_events.sort(key=lambda event: (event.time, event.id))
     newest_backup = None
@@ -170,8 +171,3 @@ def _database_path(event: Event) -> str | None:
         if match:
             return match[0]
     return None
-
-
-@cache
-def _casefold_names(names: tuple[str, ...]) -> frozenset[str]:
-    return frozenset(name.casefold() for name in names)

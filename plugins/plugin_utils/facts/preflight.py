@@ -112,11 +112,11 @@ def read_facts(
     problems: dict[str, str] = {}
     # The first response also contains the time of a simulated estate.
     keys = registry_keys_of_facts() if role == "server" else {"values": list(_CONTROLLER_KEYS)}
-    registry = _read_or_report("registry", problems, lambda: session.registry_read(**keys))
+    registry = read_or_report("registry", problems, lambda: session.registry_read(**keys))
     host_time, drift = _read_clock(session, problems)
     now = session.clock.now() if host_time is None else host_time
     if processes is None:
-        processes = _read_or_report("processes", problems, session.processes)
+        processes = read_or_report("processes", problems, session.processes)
 
     facts: PreflightFacts = {
         "time": host_time,
@@ -133,11 +133,11 @@ def read_facts(
     if role == "server":
         facts = _with_server_facts(session, facts, registry, services)
         if registry is not None and registry.key(modern_exchange.SETUP_KEY).exists:
-            facts["installer"] = _read_or_report("installer", problems, lambda: read_installer(session, processes))
+            facts["installer"] = read_or_report("installer", problems, lambda: read_installer(session, processes))
     else:
         legacy = legacy_for_host(session)
         names = legacy.connector_queries()["services"] if legacy else []
-        installed = _read_or_report("connector", problems, lambda: session.services(names)) if names else {}
+        installed = read_or_report("connector", problems, lambda: session.services(names)) if names else {}
         facts["connector"] = None if installed is None else bool(installed)
         domain = "" if registry is None else registry.key(NETWORK_KEY).value("Domain", "")
         facts["domain"] = domain.lower() or None
@@ -183,12 +183,12 @@ def _with_server_facts(
 ) -> PreflightFacts:
     problems = common["problems"]
     if services is None:
-        services = _read_or_report("services", problems, session.all_services)
+        services = read_or_report("services", problems, session.all_services)
 
     facts: PreflightFacts = {
         **common,
         "services": None,
-        "administrators": _read_or_report("administrators", problems, session.administrators),
+        "administrators": read_or_report("administrators", problems, session.administrators),
         "rights": "unknown",
         "over_rpc": not session.uses_console_programs,
         "pending_restart": None,
@@ -220,7 +220,7 @@ def _with_server_facts(
         facts = _with_registry_facts(facts, registry)
     if facts["rights"] == "unknown":
         # Windows 2000 and NT 4.0 have no registry key that shows it.
-        is_administrator = _read_or_report("rights", problems, session.is_administrator)
+        is_administrator = read_or_report("rights", problems, session.is_administrator)
         facts["rights"] = {True: "administrator", False: "none", None: "unknown"}[is_administrator]
 
     if legacy := legacy_for_host(session):
@@ -256,7 +256,7 @@ def _packages_on_shares(
         return {}
     hashes = role != "server" or not session.copies_files
     return (
-        _read_or_report("packages", problems, lambda: packages_on_own_shares(session, updates, registry, hashes=hashes))
+        read_or_report("packages", problems, lambda: packages_on_own_shares(session, updates, registry, hashes=hashes))
         or {}
     )
 
@@ -401,7 +401,7 @@ def _restart_reasons(
 def _read_clock(session: Session, problems: dict[str, str]) -> tuple[float | None, float | None]:
     """Return the host's time, and its drift from the control node. The time that the response takes is no drift."""
     asked_at = session.clock.now()
-    host_time = _read_or_report("clock", problems, session.local_time)
+    host_time = read_or_report("clock", problems, session.local_time)
     if host_time is None:
         return None, None
     return host_time, session.clock.drift(host_time, asked_at)
@@ -417,7 +417,7 @@ def _read_backup_evidence(session: Session, role: str, now: float, lookback_hour
         ids = (*backup_evidence.ENGINE_IDS, *ids)
 
     since = now - lookback_hours * 3600
-    events = _read_or_report(
+    events = read_or_report(
         "events",
         problems,
         lambda: session.events("Application", source=sources, ids=ids, since=since, limit=_EVENT_LIMIT),
@@ -425,7 +425,7 @@ def _read_backup_evidence(session: Session, role: str, now: float, lookback_hour
     events = events or []
 
     # The databases' backup counts on whichever node it ran, but each node has a system state of its own.
-    of_this_host = _read_or_report("events", problems, lambda: own_events(session, events)) or []
+    of_this_host = read_or_report("events", problems, lambda: own_events(session, events)) or []
     return {
         "engine": backup_evidence.database_backups(events, now) if role == "server" else None,
         "system_state": backup_evidence.system_state_backup_age(of_this_host, now),
@@ -433,7 +433,7 @@ def _read_backup_evidence(session: Session, role: str, now: float, lookback_hour
     }
 
 
-def _read_or_report[T](what: str, problems: dict[str, str], read: Callable[[], T]) -> T | None:
+def read_or_report[T](what: str, problems: dict[str, str], read: Callable[[], T]) -> T | None:
     """Return the result of ``read``. If it fails, add the reason to the problems and return None."""
     try:
         return read()
