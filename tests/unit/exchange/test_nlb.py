@@ -273,7 +273,7 @@ def test_without_network_load_balancing_it_is_refused() -> None:
 def test_a_text_that_nobody_knows_stops_the_run(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delitem(wmic.ALIASES, "microsoftnlb_node")
     host = session()
-    monkeypatch.setattr(nlb, "_state_tables", lambda: {"status": {}, "words": {}})
+    monkeypatch.setattr(nlb, "load_data", lambda name: {"status": {}, "words": {}})
     assert nlb.read(host).rotation == "unknown"
     with pytest.raises(Unreadable) as caught:
         nlb.leave(host, 600)

@@ -187,11 +187,9 @@ def _first_articles(rows: Sequence[_Row]) -> dict[str, set[str]]:
     first_months: dict[str, date] = {}
     articles: dict[str, set[str]] = {}
     for row in rows:
-        if row.build not in first_months:
-            first_months[row.build] = row.month
-            articles[row.build] = set()
-        if row.month == first_months[row.build]:
-            articles[row.build].add(row.kb)
+        first_month = first_months.setdefault(row.build, row.month)
+        if row.month == first_month:
+            articles.setdefault(row.build, set()).add(row.kb)
     return articles
 
 

@@ -134,11 +134,6 @@ def never_disabled_services() -> list[str]:
     return list(services_with(Trait.NEVER_DISABLED))
 
 
-def optional_services() -> list[str]:
-    """Return the services that a site may disable if it does not need them."""
-    return list(services_with(Trait.OPTIONAL))
-
-
 def lasting_services(services: Mapping[str, Service]) -> dict[str, Service]:
     """Return those of ``own_services`` that mail needs, or that run for as long as Windows does if they are enabled."""
     return {

@@ -5,7 +5,6 @@
 """Known problems of setups of Exchange 2013 and later, recognised from the log, with their remedies. Pure."""
 
 from collections.abc import Collection, Sequence
-from functools import cache
 from typing import Required, TypedDict
 
 from ...updates import setup_log
@@ -46,7 +45,6 @@ class _Entry(TypedDict, total=False):
     again: bool
 
 
-@cache
 def _troubles() -> dict[str, _Entry]:
     table: dict[str, _Entry] = load_data("setup_troubles.yml")
     return table

@@ -7,7 +7,6 @@
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from functools import cache
 from typing import NotRequired, TypedDict
 
 from ...hosts.clock import CLOCK_SKEW_SECONDS
@@ -66,7 +65,6 @@ class _Entry(TypedDict):
     source: str
 
 
-@cache
 def _troubles() -> dict[str, _Entry]:
     table: dict[str, _Entry] = load_data("troubles.yml")
     return table

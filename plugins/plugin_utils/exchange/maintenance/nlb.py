@@ -19,8 +19,7 @@ The original value is saved on the host before it is changed, and restored when 
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
-from typing import Any, Final, TypedDict
+from typing import Final, TypedDict
 
 from ...formats.host import Rotation
 from ...formats.results import Result
@@ -57,6 +56,7 @@ _ROTATION_BY_STATE: dict[str, PoolState] = {
     "suspended": OUT,
     "draining": DRAINING,
 }
+_STATE_TABLES = "balancing.yml"
 _STATES_BY_PRECEDENCE = ("suspended", "stopped", "draining", "converging", "converged")
 # Seconds until the effect of a command that works at once (stop, suspend, resume) must be visible.
 _QUICK_COMMAND_SECONDS = 120.0
@@ -203,7 +203,7 @@ def leave(session: Session, timeout: float, *, by_administrator: bool = False) -
 
     for interface in before.interfaces:
         if interface.mode != 0:
-            _set_mode(session, interface.key, 0)
+            session.registry_set(interface.key, MODE_VALUE, 0)
             changed = True
 
     forced = False
@@ -247,7 +247,7 @@ def join(session: Session, timeout: float) -> RotationResult:
     current_modes = {interface.key: interface.mode for interface in before.interfaces}
     for key, mode in (before.state_file or {}).items():
         if key in current_modes and current_modes[key] != mode:
-            _set_mode(session, key, mode)
+            session.registry_set(key, MODE_VALUE, mode)
             changed = True
 
     if before.rotation != IN:
@@ -280,12 +280,6 @@ def join(session: Session, timeout: float) -> RotationResult:
 
 
 # -- reading
-
-
-@cache
-def _state_tables() -> dict[str, Any]:
-    table: dict[str, Any] = load_data("balancing.yml")
-    return table
 
 
 def _read_interfaces(session: Session) -> tuple[Interface, ...]:
@@ -327,7 +321,7 @@ def states_by_number(text: str, computer: str, addresses: Sequence[str]) -> list
         name = record.get("ComputerName", "").partition(".")[0]
         if name.casefold() == computer.casefold() and record.get("StatusCode", "").isdecimal():
             address = record.get("Name", "").rpartition(":")[0]
-            state_by_address[address] = _state_tables()["status"].get(int(record["StatusCode"]), UNKNOWN)
+            state_by_address[address] = load_data(_STATE_TABLES)["status"].get(int(record["StatusCode"]), UNKNOWN)
     return [state_by_address[address] for address in addresses] if set(addresses) <= set(state_by_address) else None
 
 
@@ -351,7 +345,7 @@ def _state_of_lines(lines: Sequence[str]) -> str:
     """Return the state that the last telling line names, in any known language. Lines on past events do not count."""
     for line in reversed(lines):
         folded = line.casefold()
-        for words in _state_tables()["words"].values():
+        for words in load_data(_STATE_TABLES)["words"].values():
             if any(word.casefold() in folded for word in words["history"]):
                 break
             for state in _STATES_BY_PRECEDENCE:
@@ -407,10 +401,6 @@ def _run_wlbs(session: Session, balancing: Balancing, verb: str) -> None:
     """Run a command. Its exit codes are undocumented (U), so the callers read the state afterwards."""
     arguments = [verb] if len(balancing.interfaces) == 1 else [verb, "all", "local"]
     session.run(command(PROGRAM, *arguments), changes=True)
-
-
-def _set_mode(session: Session, key: str, mode: int | None) -> None:
-    session.registry_set(key, MODE_VALUE, mode)
 
 
 def _saved_modes(session: Session, saved: SavedRotation | None) -> dict[str, int | None] | None:

@@ -10,7 +10,6 @@ updates, each with a key for every file. So that channel reads only names, and o
 
 import re
 from collections.abc import Collection, Iterable, Iterator
-from functools import cache
 from typing import Final, TypedDict
 
 from ...formats.update import Update
@@ -44,7 +43,6 @@ class _HotfixKeys(TypedDict):
     flat: list[str]
 
 
-@cache
 def _hotfix_keys() -> _HotfixKeys:
     table: _HotfixKeys = load_data("hotfix_keys.yml")
     return table

@@ -26,10 +26,10 @@ from ...hosts.errors import LOGON_REFUSED, HostError, Unreachable, Unreadable
 from ...hosts.session import Session
 from ...legacy_loader import legacy_for_host
 from ...updates.service_rules import ServerServices
+from ...updates.service_table import Trait, services_with
 from ...updates.store_rules import ListedStores
 from ...wording.names import ByName, is_among
 from ...wording.servers import short
-from ..catalogue.modern_exchange import optional_services
 from ..maintenance import dags, standalone_databases
 from ..maintenance.components import Components
 from ..maintenance.switchovers import copy_not_ready_reason, suspended_copy_message
@@ -149,7 +149,7 @@ class HealthCheck:
         """Return the services of Exchange, those that ran before the update, and ``others``. Raises HostError."""
         others = [*self.baseline.get("ran", ()), *others]
         server = service_health.read_services(self.session, others, front_end=self.front_end)
-        self.optional_services = optional_services() if server.modern else server.optional()
+        self.optional_services = list(services_with(Trait.OPTIONAL)) if server.modern else server.optional()
         return server
 
     def _services(self) -> Aspect:
