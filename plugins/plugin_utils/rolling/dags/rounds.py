@@ -134,7 +134,7 @@ def _exchanges(one: Round, other: Round) -> Iterator[tuple[Round, Round]]:
     yield other, one
     nobody = Round()
     for goes, comes in product(
-        [nobody, *(Round({each}) for each in one)], [nobody, *(Round({each}) for each in other)]
+        [nobody, *(Round({each}) for each in sorted(one))], [nobody, *(Round({each}) for each in sorted(other))]
     ):
         yield one - goes | comes, other - comes | goes
 
