@@ -111,11 +111,6 @@ def find_interfering(extra: Sequence[str], keep: Sequence[str]) -> interfering_s
     return partial(select_interfering, extra=extra, keep=keep)
 
 
-def is_protected(name: str) -> bool:
-    """Return whether a service must keep running: it is required, or it cannot be stopped."""
-    return is_never_stopped(name)
-
-
 def read_interfering(
     session: Session,
     extra: Sequence[str],
@@ -127,7 +122,7 @@ def read_interfering(
 
     The scanners that the prompts of ``installations`` have stopped count as saved, which they are when the run starts.
     """
-    interfering = interfering_services.observe(session, find_interfering(extra, keep), is_protected, services)
+    interfering = interfering_services.observe(session, find_interfering(extra, keep), is_never_stopped, services)
     has_state_file = bool(interfering["note"])
     for installation in installations:
         if stopped := installation.get("scanners"):

@@ -57,7 +57,7 @@ class Site:
         uri, password = f"ldaps://{self.lab.controller_address}:{self.lab.ldaps_port}", self.lab.password("exadmin")
         forest = Forest(uri, "exadmin@contoso.example", password, ca_file=str(self.folder / AUTHORITY))
         addresses = {name: host.address for name, host in self.lab.world.controller_hosts.items()}
-        numbers = forest.preparation()
+        numbers = forest.preparation_and_unreadable_parts()[0]
         return {**numbers, **forest.read_replication(numbers, addresses), "unknown": []}
 
     def session(self) -> WindowsSession:

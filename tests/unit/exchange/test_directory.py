@@ -478,13 +478,15 @@ def test_the_preparation_level_of_the_directory_is_read(
     with Lab(complete({"hosts": {"ex1": {"product": "2019", "build": "15.2.1544.25"}}, **estate})) as lab:
         authority = tmp_path / "ca.pem"
         authority.write_text(lab.authority.pem, encoding="ascii")
-        found = Directory(ldaps(lab), USER, lab.password("exadmin"), ca_file=str(authority)).preparation()
+        found = Directory(
+            ldaps(lab), USER, lab.password("exadmin"), ca_file=str(authority)
+        ).preparation_and_unreadable_parts()[0]
     assert found == numbers
     assert prepared_for(found) == ready
 
 
 def test_a_directory_that_was_never_prepared(lab: Lab, ca_file: str) -> None:
-    found = Directory(ldaps(lab), USER, lab.password("exadmin"), ca_file=ca_file).preparation()
+    found = Directory(ldaps(lab), USER, lab.password("exadmin"), ca_file=ca_file).preparation_and_unreadable_parts()[0]
     assert found == dict.fromkeys(DIRECTORY_PARTS)
     assert prepared_for(found) == []
 

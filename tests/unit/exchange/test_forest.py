@@ -48,7 +48,7 @@ def entry(lab: Lab, fits: Callable[[str], bool]) -> dict[str, Any]:
 
 def test_a_site_is_the_same_to_its_servers_and_controllers(lab: Lab, forest: Forest) -> None:
     """Its name has a comma, which a distinguished name escapes. Otherwise every domain controller would count."""
-    found = forest.read_replication(forest.preparation(), addresses(lab))
+    found = forest.read_replication(forest.preparation_and_unreadable_parts()[0], addresses(lab))
     assert found["sites"]["EX1"] == found["master"]["site"] == SITE
     assert [each["name"].partition(".")[0] for each in found["controllers"]] == ["dc1", "dc2"]
 
@@ -56,7 +56,7 @@ def test_a_site_is_the_same_to_its_servers_and_controllers(lab: Lab, forest: For
 def test_names_in_other_case_are_the_same(lab: Lab, forest: Forest) -> None:
     schema = entry(lab, lambda dn: dn.startswith("CN=Schema,"))
     schema["attributes"]["fSMORoleOwner"] = [schema["attributes"]["fSMORoleOwner"][0].upper()]
-    master = forest.read_replication(forest.preparation(), addresses(lab))["master"]
+    master = forest.read_replication(forest.preparation_and_unreadable_parts()[0], addresses(lab))["master"]
     assert master["name"] == "dc1.contoso.example"
     assert master["system"] == "Windows Server 2012 R2 Standard"
 
@@ -67,7 +67,7 @@ def test_a_domain_controller_that_replication_has_renamed_is_none(lab: Lab, fore
     above = entry(lab, lambda dn: dn == settings["dn"].partition(",")[2])
     for kept, dn in ((settings, renamed), (above, renamed.partition(",")[2])):
         lab.world.directory.append({**kept, "dn": dn})
-    found = forest.read_replication(forest.preparation(), addresses(lab))["controllers"]
+    found = forest.read_replication(forest.preparation_and_unreadable_parts()[0], addresses(lab))["controllers"]
     assert [each["name"].partition(".")[0] for each in found] == ["dc1", "dc2"]
 
 
@@ -125,7 +125,7 @@ def test_each_domain_is_asked_for_itself(lab: Lab, forest: Forest) -> None:
     add_domain(lab, "mute", "dc3")
     drop = {"host": "dc3", "do": "drop", "times": 1}
     lab.world.faults.load([{**drop, "on": f"call {call}"} for call in (1, 2)])
-    found = forest.domains(forest.preparation(), addresses(lab))
+    found = forest.domains(forest.preparation_and_unreadable_parts()[0], addresses(lab))
     assert {each["name"]: (each["exchange"], each["number"], each["hardened"]) for each in found} == {
         "contoso.example": (True, 13237, False),
         "child.contoso.example": (True, 13237, False),

@@ -9,7 +9,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule, turn_steps
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import turn_steps
 from ansible_collections.mailops.exchange.tests.support.data.planner_exchange55 import (
     FIX,
     GROUP,

@@ -11,8 +11,9 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.follow_up import backups_due
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule, turn_steps
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.rollback import describe_rollback
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import turn_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
