@@ -45,6 +45,10 @@ class SetupJob:
         self.what = what
         self._folder = folder
 
+    def path(self, name: str) -> str:
+        """Return the path of a file in the job's folder."""
+        return self.job.path(name)
+
     # ---- state ------------------------------------------------------------------------------------------
 
     @property
@@ -71,12 +75,12 @@ class SetupJob:
 
     def report(self, text: str) -> None:
         """Save that the job's failure has been reported."""
-        self.session.write_text(self.job.path(REPORTED_FILE), [text])
+        self.session.write_text(self.path(REPORTED_FILE), [text])
 
     def forget(self) -> None:
         """Remove the job, so that it can be started again."""
         # The report goes first. Without its job, it would seem to belong to the next one.
-        self.session.delete(self.job.path(REPORTED_FILE))
+        self.session.delete(self.path(REPORTED_FILE))
         self.job.clear()
 
     # ---- from its start to its end ----------------------------------------------------------------------
