@@ -27,6 +27,8 @@ notes:
   - In check mode the session changes nothing. Read-only commands, such as cluster status queries, still run in a
     temporary service.
   - On Windows 2000 and Server 2003 the Remote Registry service must be running.
+extends_documentation_fragment:
+  - mailops.exchange.connection
 options:
   remote_addr:
     description: Name or address of the host.
@@ -36,12 +38,6 @@ options:
       - name: inventory_hostname
       - name: ansible_host
       - name: mailops_exchange_host
-  host_name:
-    description: Name of the host in messages.
-    type: str
-    default: inventory_hostname
-    vars:
-      - name: inventory_hostname
   port:
     description:
       - Port of the host's Server service. Defaults to 445, or 139 if nothing listens there, as on NT 4.0.
@@ -118,30 +114,12 @@ options:
     type: int
     vars:
       - name: mailops_exchange_share_port
-  connection_timeout:
-    description:
-      - Seconds until an unresponsive host counts as unreachable. Defaults to 30, or 10 for the first attempt on a host
-        that no run has changed recently.
-    type: int
-    vars:
-      - name: mailops_exchange_connection_timeout
-    env:
-      - name: MAILOPS_EXCHANGE_CONNECTION_TIMEOUT
-    ini:
-      - section: mailops_exchange
-        key: connection_timeout
   read_timeout:
     description: Seconds to wait for a response.
     type: int
     default: 60
     vars:
       - name: mailops_exchange_read_timeout
-  command_timeout:
-    description: Seconds allowed for an M(ansible.builtin.raw) command.
-    type: int
-    default: 3600
-    vars:
-      - name: mailops_exchange_command_timeout
   codepage:
     description:
       - OEM code page of the host's console. V(0) reads it from the host's registry.
@@ -162,14 +140,6 @@ options:
     ini:
       - section: mailops_exchange
         key: poll_interval
-  time_scale:
-    description:
-      - Simulated seconds per real second. Always V(1), except for rehearsals in the lab.
-      - With V(0), simulated time passes only while a task waits, and waiting takes no real time.
-    type: float
-    default: 1
-    vars:
-      - name: mailops_exchange_time_scale
 """
 
 EXAMPLES = r"""

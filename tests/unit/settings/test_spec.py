@@ -17,6 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.options i
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import ROLE_PREFIX, setting_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, settings
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.table import ROWS
+from ansible_collections.mailops.exchange.tests.support.data.module_pages import fragment
 from ansible_collections.mailops.exchange.tests.utils import settings_table
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -38,7 +39,7 @@ def connections() -> dict[str, list[dict[str, Any]]]:
     found: dict[str, list[dict[str, Any]]] = {}
     for name in ("rpc", "winrm"):
         module = importlib.import_module(f"ansible_collections.mailops.exchange.plugins.connection.{name}")
-        for option in yaml.safe_load(module.DOCUMENTATION)["options"].values():
+        for option in (fragment("connection")["options"] | yaml.safe_load(module.DOCUMENTATION)["options"]).values():
             for variable in option.get("vars", ()):
                 if variable["name"].startswith(PREFIX):
                     found.setdefault(variable["name"], []).append(option)
