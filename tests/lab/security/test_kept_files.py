@@ -33,8 +33,9 @@ def test_each_state_file_goes_when_its_work_is_done_and_the_package_stays(tmp_pa
         extra |= {"approved_plan": lab.run("plan").plan["digest"], "awx_job_id": 7}
         assert kept(lab) == set()
         assert lab.run(between=after_the_installer).killed
-        waiting = {f"{SU}\\", r"roll\hooks.json", r"roll\approved.json"}
-        assert kept(lab) == {*waiting, r"roll\server.json", r"roll\run.json"}
+        # server.json keeps the baseline until the change is done.
+        waiting = {f"{SU}\\", r"roll\hooks.json", r"roll\approved.json", r"roll\server.json"}
+        assert kept(lab) == {*waiting, r"roll\run.json"}
         lab.settle()
         assert lab.run(extra={"failing": True}).status == 2
         assert kept(lab) == waiting
