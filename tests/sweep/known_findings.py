@@ -34,6 +34,7 @@ class Limit(StrEnum):
     NO_QUORUM = "a member cannot rejoin a cluster without quorum"
     SLOW_START = "a copy or a service that does not start gets ten minutes at each try"
     SETTLING = "a damaged server gets a quarter of an hour to recover"
+    AFTER_CHECK = "a server breaks just after it was checked for its partner's outage"
 
 
 @dataclass(frozen=True)
@@ -69,6 +70,7 @@ def _matches(text: str, patterns: tuple[str, ...]) -> bool:
 
 _CRASHES = ("crash/*", "slow/*", "slow15/*", "down/*")
 _LOSSES_OF_CONTACT = (*_CRASHES, "net*", "kill/-")
+_DAMAGE = ("database/*", "copy/*", "pages/*", "delivery/*")
 _CLUSTERS = ("2003-sp", "2003-operator", "2003-hotfix", "2003-2+1", "2000-a?", "55-cluster", "55-hotfix")
 _DAGS = ("dag", "dag2")
 _STANDALONE = ("*-single", "2003-pool")
@@ -188,7 +190,10 @@ _AFTER_MISHAPS = (
     # The failback or the last check waits. No minutes are covered, so all databases are mounted.
     Known(Limit.SLOW_START, (Clause.LATE_ALARM,), _DAGS, ("store-lasting/*",), ("*",), 0),
     Known(Limit.SLOW_START, (Clause.LATE_ALARM,), ("dag",), ("down/*", "dead/*"), _LAST_MEMBER_RETURNS, 0),
-    Known(Limit.SETTLING, (Clause.LATE_ALARM,), _DAGS, ("database/*", "copy/*", "pages/*"), ("*",), 20),
+    Known(Limit.SETTLING, (Clause.LATE_ALARM,), _DAGS, _DAMAGE, ("*",), 20),
+    # The DAG fails a database back by itself during that wait.
+    Known(Limit.FOREIGN_OUTAGE, _SHORT, _DAGS, _DAMAGE, ("*",), 0.5),
+    Known(Limit.AFTER_CHECK, (Clause.BROKEN_RULE,), ("se-two",), ("pages/s1",), ("s2.begin_maintenance+*",), 15),
 )
 
 _AFTER_FAILURES = (
