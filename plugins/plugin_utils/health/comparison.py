@@ -7,7 +7,15 @@ from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 
 from ..exchange.maintenance import incomplete_recovery
-from ..exchange.servers.server_health import ASPECTS, EVENTS, Difference, HealthCheck, HealthReading, compare_health
+from ..exchange.servers.server_health import (
+    ASPECTS,
+    DATABASES,
+    EVENTS,
+    Difference,
+    HealthCheck,
+    HealthReading,
+    compare_health,
+)
 from ..formats.action_results import HealthResult
 from ..formats.clients import ClientOutage
 from ..formats.cluster import ClusterFacts
@@ -67,6 +75,11 @@ def compare(
     started = session.clock.now()
     waiting = set[str]()
 
+    def lost_databases() -> list[str]:
+        """Return facts of the run. All members of a DAG see a lost database, but the run waits for it only once."""
+        names = compare_health(before, health).since.get(DATABASES, ()) if checkup.shell else ()
+        return [f"{name} has not recovered in time" for name in names]
+
     def has_settled() -> bool | None:
         """Return whether nothing is left that is worth waiting for."""
         health.update(read(waiting) if waiting else {})
@@ -74,12 +87,17 @@ def compare(
         waiting.clear()
         waiting.update(open_aspects(checkup, health, aspects_worth_waiting - {EVENTS}))
         waiting.difference_update(name for name, count in checkup.refused_logons.items() if count >= _MOST_REFUSALS)
+        if (lost := lost_databases()) and all(map(session.run_facts.knows, lost)):
+            waiting.discard(DATABASES)
         return None if waiting else True
 
-    with suppress(WaitTimeout):
+    try:
         session.wait(
             has_settled, what=f"{session.host} to be as healthy as before", timeout=timeout, interval=_INTERVAL
         )
+    except WaitTimeout:
+        for fact in lost_databases():
+            session.run_facts.remember(fact)
     return compare_health(before, health)
 
 

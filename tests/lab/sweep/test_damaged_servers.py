@@ -16,3 +16,9 @@ def test_the_run_stops_and_is_finished_after_the_cure(tmp_path: Path, mishap: st
     assert seen["runs"][0]["outcome"] == "stopped"
     assert seen["runs"][-1]["outcome"] == "done"
     assert findings == []
+
+
+def test_the_members_of_a_dag_wait_only_once_for_a_lost_database(tmp_path: Path) -> None:
+    seen, _findings = play_night("dag/database/ex3/ex1.remove_databases_note", tmp_path)
+    assert [run["outcome"] for run in seen["runs"]] == ["stopped", "done"]
+    assert 15 < seen["runs"][0]["closing_minutes"] < 20
