@@ -5,7 +5,7 @@
 
 
 class ModuleDocFragment:
-    """Option O(directory), where it may be left out."""
+    """Option O(directory), where it may be left out, and the domain controllers that must show a preparation."""
 
     DOCUMENTATION = r"""
 options:
@@ -53,4 +53,22 @@ options:
           - Timeout for each operation, in seconds.
         type: int
         default: 30
+"""
+
+    CONTROLLERS = r"""
+options:
+  controllers:
+    description:
+      - Names of the domain controllers that must show Active Directory as prepared. By default
+        C(mailops_exchange_directory_controllers), or else the schema master and the domain controllers in sites with
+        Exchange.
+    type: list
+    elements: str
+    default: []
+  addresses:
+    description:
+      - Addresses of domain controllers that cannot be reached by name, keyed by name. The certificate must contain the
+        name.
+    type: dict
+    default: {}
 """

@@ -20,20 +20,6 @@ options:
       - Key of the cumulative update in the catalogue, for example V(exchange2019-cu15).
     type: str
     required: true
-  controllers:
-    description:
-      - Names of the domain controllers that must show Active Directory as prepared. By default
-        C(mailops_exchange_directory_controllers), or else the schema master and the domain controllers in sites with
-        Exchange.
-    type: list
-    elements: str
-    default: []
-  addresses:
-    description:
-      - Addresses of domain controllers that cannot be reached by name, keyed by name. The certificate must contain the
-        name.
-    type: dict
-    default: {}
   method:
     description:
       - V(run) runs Setup in a job as O(account). V(person) calls an operator.
@@ -92,6 +78,7 @@ extends_documentation_fragment:
   - mailops.exchange.directory
   - mailops.exchange.step
   - mailops.exchange.update.CATALOGUE
+  - mailops.exchange.directory.CONTROLLERS
 notes:
   - The schema and the organization can be prepared only from a host in the same domain and site as the schema master.
   - After an interruption, a rerun picks up the Setup that was already started.

@@ -29,12 +29,9 @@ _COUNT_LABELS = {
 }
 
 
-def table(rows: Sequence[CheckResult], verdict: str, width: int = WIDTH, *, passed_first: bool = False) -> list[str]:
-    """Return the lines, none longer than ``width`` (at least 80).
-
-    ``passed_first``: findings that need action come last, just above the verdict, for terminals that show only the end.
-    """
-    return [line for _host, lines in parts(rows, verdict, width, passed_first=passed_first) for line in lines]
+def table(rows: Sequence[CheckResult], verdict: str, width: int = WIDTH) -> list[str]:
+    """Return the lines, none longer than ``width`` (at least 80)."""
+    return [line for _host, lines in parts(rows, verdict, width) for line in lines]
 
 
 def brief(
@@ -65,7 +62,10 @@ def brief(
 def parts(
     rows: Sequence[CheckResult], verdict: str, width: int = WIDTH, *, passed_first: bool = False
 ) -> list[tuple[str, list[str]]]:
-    """Return the lines of the table in parts, each with the host that it is about, or "" if it is about several."""
+    """Return the lines of the table in parts, each with the host that it is about, or "" if it is about several.
+
+    ``passed_first``: findings that need action come last, just above the verdict, for terminals that show only the end.
+    """
     width = max(width, 80)
     header = ("", [f"{'RESULT':<{_RESULT_WIDTH}} {'CHECK':<{_CHECK_WIDTH}} {'HOST':<{_HOST_WIDTH}} OBSERVED"])
     passed = ("", list(_passed_lines(rows, width)))

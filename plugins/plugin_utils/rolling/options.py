@@ -15,10 +15,6 @@ from ..updates.task_updates import WINDOWS_UPDATES
 from .draft import Options
 
 OPTION_NAMES = tuple(option.name for option in fields(Options))
-CHOICE_OPTIONS: dict[str, tuple[str, ...]] = {
-    option.name: option.metadata["choices"] for option in fields(Options) if "choices" in option.metadata
-}
-"""Options with a closed list of values. The first value is the default."""
 WINDOWS_UPDATE_OPTIONS = ("windows_categories", "windows_accept", "windows_reject")
 """Options that choose among the updates of Windows Update. Only plans for these show them.
 

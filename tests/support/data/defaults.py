@@ -4,6 +4,7 @@
 """Completes the short data of tests, as the catalogue and the actions do with real data."""
 
 from collections.abc import Mapping
+from dataclasses import fields
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import with_complete_facts
@@ -11,6 +12,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.update import Update, unknown_update
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.draft import Options
 
 
 def complete_update(update: Mapping[str, Any]) -> Any:
@@ -28,3 +30,7 @@ def plan_with_virtual_servers(*names: str) -> Any:
     """Return a plan without steps that knows these virtual servers."""
     never = {"times": 0, "seconds": 0}
     return {**no_plan(), "digest": "d", "outages": {name: {**never, "roll": never, "finish": never} for name in names}}
+
+
+CHOICE_OPTIONS = {option.name: option.metadata["choices"] for option in fields(Options) if "choices" in option.metadata}
+"""The planner's options with a closed list of values. The first value is the default."""

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.terminal import brief, table
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.terminal import brief, parts, table
 from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import SP2, estate, judged
 
 
@@ -21,7 +21,7 @@ def test_the_full_table_has_failures_first_and_one_line_for_each_passed_check() 
     assert lines[0].split() == ["RESULT", "CHECK", "HOST", "OBSERVED"]
     assert lines[1].split()[:3] == ["failed", "clock", "mbx1"]
     assert "the host's clock is 900 seconds" in lines[1]
-    last = table(result["gates"], result["verdict"], passed_first=True)
+    last = [line for _host, part in parts(result["gates"], result["verdict"], passed_first=True) for line in part]
     assert sorted(last) == sorted(lines)
     assert last[1].startswith("passed")
     assert "do: Set the clock" in "".join(last[-5:])

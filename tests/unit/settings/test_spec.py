@@ -13,10 +13,10 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.base.specification import default_settings
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.options import CHOICE_OPTIONS
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import ROLE_PREFIX, setting_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, settings
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.table import ROWS
+from ansible_collections.mailops.exchange.tests.support.data.defaults import CHOICE_OPTIONS
 from ansible_collections.mailops.exchange.tests.support.data.module_pages import fragment
 from ansible_collections.mailops.exchange.tests.utils import settings_table
 
