@@ -1,3 +1,3 @@
 minor_changes:
-  - playbooks - a command compiles each of the collection's templates once, instead of in each task. That saves about a fifth of the
-    processor time on the control node.
+  - playbooks - a command compiles each of the collection's templates only once. That makes up for most of the processor time of
+    the new health checks.
