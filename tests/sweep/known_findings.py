@@ -193,7 +193,7 @@ _AFTER_MISHAPS = (
     Known(Limit.SETTLING, (Clause.LATE_ALARM,), _DAGS, _DAMAGE, ("*",), 20),
     # The DAG fails a database back by itself during that wait.
     Known(Limit.FOREIGN_OUTAGE, _SHORT, _DAGS, _DAMAGE, ("*",), 0.5),
-    Known(Limit.AFTER_CHECK, (Clause.BROKEN_RULE,), ("se-two",), ("pages/s1",), ("s2.begin_maintenance+*",), 15),
+    Known(Limit.AFTER_CHECK, (Clause.BROKEN_RULE,), ("se-two",), ("pages/s1",), ("s2.begin_maintenance+*",), 8),
 )
 
 _AFTER_FAILURES = (
