@@ -1,317 +1,144 @@
 ---
-ancestor: 1.14.0
+ancestor: 2.0.0
 releases:
-  2.0.0:
+  3.0.0:
     changes:
       breaking_changes:
-        - A module in your own play does not take down an undrained DAG member whose
-          copies cannot be read. Drain it, repair the cmdlets, or set ``mailops_exchange_copies_left``
-          to ``0``.
-        - A site's copy of a topology's role is refused, where the original ran in
-          its place without a word. Import the collection's role, and add tasks with
-          ``mailops_exchange_step_tasks``.
-        - An answer file with a password is refused, because SMB 1 would send it unencrypted.
-          Delete the value, or let an operator run Setup.
-        - If one front-end of an Exchange 2003 pool fails, the updated ones now rejoin
-          the pool. Set ``mailops_exchange_set_failure`` to ``hold`` to keep them
-          out. If a front-end takes over ten minutes to restart, raise ``mailops_exchange_reach_timeout``.
-        - On Windows Server 2012 R2 and later, the password of a share no longer goes
-          onto a command line if WMI cannot open the share. Put the package on the
-          control node.
-        - SMB 1 must be signed. A member server of NT 4.0, Windows 2000, or Server
-          2003 before SP2 is refused before any change, also over WinRM or as a file
-          server. Enable signing there (``EnableSecuritySignature``), or set ``mailops_exchange_signing``
-          to ``when_possible``. To finish an interrupted update, rerun with ``-e mailops_exchange_signing=when_possible``.
-        - The preflight check ``quorum`` fails for a Majority Node Set of two nodes
-          without a witness. Add a witness, or override the check.
-        - The script for ``mailops_exchange_cmdlets=local`` also runs ``Get-Mailbox``,
-          so it has another SHA-256. If AppLocker or Windows Defender Application
-          Control allows it by hash, add the new one from ``docs/security.md``.
-        - With ``mailops.exchange.winrm`` and Exchange 2013 or later, a user ``name@REALM``
-          means Kerberos. To keep NTLM, as for IP addresses, set ``mailops_exchange_transport``
-          to ``ntlm``.
-        - Write ``adc_info``, ``adc_schema_maps`` and ``adc_upgrade`` for the modules
-          ``connector_info``, ``connector_maps`` and ``connector_upgrade``.
-        - apply - a hotfix of Exchange 5.5 fails if its log lacks the line ``User
-          Rights:``. If your logs end otherwise, set ``log.success`` in the hotfix's
-          catalogue entry to their last line, or to ``[]``. Remove a ``log.success``
-          that no log has.
-        - apply - an address in ``mailops_exchange_mail_test`` that a server rejects
-          or bounces refuses the run, and ``ready`` fails for a rejected one. Correct
-          the address, or remove it. A valid one gets two messages for each server.
-        - apply - every run that changes a server dials port 25, writes a message
-          into the Pickup folder, and runs ``Get-Mailbox``. Set ``mailops_exchange_mail_port``
-          to ``0`` to dial nothing, or ``mailops_exchange_mail_test`` to ``none``
-          to turn the test off. Removing the address no longer does that.
-        - apply - tell your operators to follow the new last step of the prompt for
-          Setup, also that of Active Directory Connector and Mailbox Manager. It deletes
-          ``confirm-NAME.txt``. Otherwise the run stops after two hours, and ``verify``
-          fails.
-        - apply, verify - exit code 0 now means that every server has what was specified.
-          Both fail for a server that cannot get the update, and if ``exchange-newest-su``
-          cannot be known because the catalogue is older than Patch Tuesday. ``apply``
-          first updates all other servers, and ``ready`` announces it. Add Microsoft's
-          current builds (for a timer, rerun ``timer`` with ``timer_catalogue=yes``),
-          or specify one month's release. Exclude an old server with ``--limit``,
-          or take it out of the inventory group.
-        - catalogue files, estates and fault files - a file that is indented with
-          both tabs and spaces, or that ends with Ctrl-Z, is refused with its line,
-          because the depth of a tab is a guess. Indent with spaces, and delete that
-          character.
-        - change record - inventories that are run from one folder no longer share
-          a record. The first one that writes a record keeps ``mailops-exchange-record``,
-          and each other one gets a subfolder such as ``inventory-test``. If you have
-          several, run ``plan`` first with the inventory that should keep the existing
-          records and approved plans. ``MAILOPS_EXCHANGE_RECORD_DIR`` works as before.
-        - cluster_group - a running virtual server is not moved to a node with an
-          older service pack. Update that node first, or use the new option ``force``.
-        - cluster_node - the task files ``free`` and ``update`` are gone, because
-          they ran without a lock, health checks or a rescue. Use the role ``exchange2003_cluster``
-          or ``exchange2000_cluster``, with the hook ``before_installation`` for tasks
-          on the empty node.
-        - custom tasks - write ``exchange_roll_check_mode`` for ``exchange_roll_rehearsal``.
-          In the tasks for a load balancer, write ``load_balancing_pool`` for ``exchange2003_frontend_set``,
-          and ``load_balancing_drain_timeout`` for ``exchange2003_frontend_drain_timeout``.
-        - exchange_roll - the second names of six task files are gone. In ``tasks_from``,
-          write ``facts`` for ``look``, ``pre_run`` for ``begin``, ``main`` for ``turn``,
-          ``standalone`` for ``alone``, ``failback`` for ``finish``, and ``cleanup``
-          for ``close``.
-        - exchange_roll - the task files ``start`` and ``main`` fail before ``mailops_exchange_start_after``,
-          which a playbook without ``start_run`` ignored. Start that playbook in the
-          window, or add ``-e mailops_exchange_start_after=``.
-        - make install - give ``FOLDER`` once if your last installation was 1.3.0
-          or earlier.
-        - plan - digests of 1.x are no longer valid, because a digest now covers exactly
-          the command lines and logs that a run uses. Make each pending plan again,
-          and have it approved. With an old digest, ``apply`` only finishes or returns
-          the servers that an interrupted run has begun.
-        - preflight - a failed test of the setup account or of the copy now always
-          stops the run, also if a prerequisite has no package. If your replaced steps
-          need neither, set ``mailops_exchange_setup_trial`` to ``false``.
-        - 'settings - any setting that is written but does not reach the run now fails
-          ``ready``, and refuses a run that changes servers. That includes the settings
-          of a retired host or an empty group, a key that one file has twice with
-          different values, and a setting that names an undefined variable. Run ``ready``,
-          and move or delete each line that it names, or end it with ``# mailops:
-          not for every run``. Add ``| default('''')`` to an optional variable.'
-        - terminal - ``-v`` lists all steps and checks without Ansible's raw task
-          results. For those, use ``-vv``.
-        - timer - in a terminal, the first setup asks for ``timer_delay`` and ``timer_override_databases``
-          unless you give them with ``-e``.
-        - server_check - delete the option ``refusing_mail``. The roles save the baseline
-          of the mail test in its place.
-        - update_install - a service pack is not begun on a back-end while Active
-          Directory shows an older front-end. Update the front-ends first, or use
-          the new option ``force``.
-        - update_install, exchange_info, virtual_server - in your own tasks up to
-          Exchange 2003, an operator's Setup that logs no success has to be confirmed.
-          ``update_install`` waits for that on a cluster node without a virtual server
-          and before a hotfix, ``exchange_info`` with ``expect`` fails without it,
-          and ``virtual_server`` refuses. No playbook needs a new task.
-        - update_package - delete the option ``via``, which had no effect.
-        - verify - an empty offer of a WSUS is "not known" even if Windows was updated
-          recently. That only warns. Add Microsoft's current builds for a definite
-          verdict. An unclear row for Windows now has the reason ``old_windows``.
-        - verify - fails for an update of your own patch tool without a ``check``
-          file. Add one, or verify without that update.
-        - verify - the metrics and the report are now written if no server can be
-          reached. An unreachable server gives exit code 2 instead of 4, so test for
-          any code but 0.
+        - An upgrade of Exchange 2019 or Subscription Edition RTM to CU1 or later
+          needs the answer ``product_key`` under ``choices``.
+        - The control node needs Python 3.15, ansible-core 2.22.1 or later, and the
+          releases of the libraries in ``requirements.txt``. With an older Python,
+          ``make install`` changes nothing, and says how to get 3.15. For AWX, build
+          the image on Fedora 45.
+        - 'mailops_exchange_canary - it is true by default, so one server of each
+          kind is updated and checked before the others. A bad hotfix used to reach
+          all single servers up to Exchange 2003 at once. Several servers of a kind
+          need one more wave, and every digest changes. Approve the plan again, or
+          set ``mailops_exchange_canary: false``.'
+        - make install - the libraries for Kerberos are always compiled, also if conda
+          is installed. The message names the Linux packages for that. After the upgrade,
+          you can delete a folder such as ``.kerberos-3.12`` beside ``venv``.
+        - 'preflight - the new check ``health_readable`` fails if a health check that
+          is set to ``stop`` cannot be read, such as the web pages behind a closed
+          port 443. Such a check used to pass every update. Open the port, or set
+          ``mailops_exchange_web_port: 0``.'
       bugfixes:
-        - A file of the run that a virus scanner holds for some seconds no longer
-          stops the run, or prolongs an outage. The write, rename or deletion is repeated
-          for 15 seconds, over WinRM and SMB.
-        - A front-end whose Setup is reported as failed after it has rejoined its
-          pool leaves the pool again, if a confirmed member serves.
-        - A policy that forbids ``reg.exe`` is named as the cause, instead of a missing
-          registry key.
-        - DAG - a failed and suspended copy is reported with Exchange's error, and
-          the advice is to resume it before any reseed. Other remedies that delete
-          or restore something name their price.
-        - DAG - a member's activation policy is restored even if the run's block has
-          not reached that member's Active Directory site.
-        - DAG - a rerun beside a member that is still in its update says so in one
-          line, and no longer warns of quorum and copies.
-        - DAG - a run that is stopping no longer waits two hours for a dead member
-          before it prints its last lines.
-        - DAG - after a refused lossless switchover, the run reads whether Exchange
-          has failed over by itself. Its advice no longer promises that Safety Net
-          delivers lost messages again, and says to keep the dead member's disks.
-        - DAG - after a stop, a database that no server of the run could read is listed
-          as unknown if its DAG has lost mail.
-        - DAG - if a member dies while another one is in maintenance mode, the run
-          waits ten minutes for its restart, and then lets the other member take over.
-          Users could be without mail for two hours.
-        - DAG - no installation starts on a member whose copy could replace the active
-          copy of a dead member, and no database is switched over for an update that
-          another member's absence prevents. Bring that member back, and rerun.
-        - Exchange 2000 and 2003 - a full Application log fails the check ``services_enabled``,
-          and one that fills during the run stops it, because it would hide stores
-          that do not mount. Enlarge the log.
-        - Exchange 2003 and earlier - another product's service that has stopped with
-          Exchange is started again, except on cluster nodes.
-        - Exchange 2013 and later - the health check compares all automatic services
-          of Exchange, and is repeated if Windows restarts before the run ends. A
-          service that stops later without a restart gets a follow-up task. A run
-          could end ``done`` without ``MSExchangeRPC``. ``apply`` and ``verify`` now
-          also fail if that service, ``MSExchangeRepl``, ``MSExchangeServiceHost``
-          or ``W3SVC`` is automatic and was stopped before.
-        - The service of a cluster resource is not stopped as an interfering one,
-          which made its group fail over.
-        - apply - a DAG member that moves no mail no longer passes because port 25
-          has handed the test message to its partner.
-        - apply - a hook between two waves may take four hours. After about half an
-          hour, it ended Ansible with "Exceeded maximum object depth".
-        - apply - a hotfix of Exchange 5.5 that broke off after it had written the
-          registry no longer counts as installed. One that has only outlasted the
-          timeout no longer needs a file to be deleted.
-        - apply - a maintenance window or a dry run no longer gets lost in an inventory
-          that Ansible cannot parse, below a misspelt ``vars:``, or in a file that
-          Ansible skips, such as ``exchange_servers.yml.txt``.
-        - apply - a path in a prompt is no longer wrapped at a hyphen.
-        - apply - a rerun no longer warns that a server which is still in its update
-          would not accept mail.
-        - apply - a rerun whose steps are not the approved ones, or whose approved
-          plan is lost, finishes the cluster node that has begun and brings its virtual
-          server online, before it refuses the rest.
-        - apply - a rerun without a valid approval, or after the window, brings a
-          virtual server online that a killed run has left offline on the old node,
-          and does not update that node.
-        - apply - an operator's Setup that died unreported, or crashed while the System
-          log was full, no longer ends with ``done``.
-        - apply - if the approved digest is not that of the plan, the last line leads
-          to a new plan, instead of repeating the refused command.
-        - apply - no update begins before the maintenance window if the control node's
-          clock is set back, or after it if the window ends during the hooks before
-          a wave.
-        - apply - up to Exchange 2003, a repeated Setup that logs no success keeps
-          Exchange stopped for five minutes, no longer for two hours, if the operator
-          neither confirms it nor reports a failure.
-        - apply, update_install - no hotfix is installed on a service pack that broke
-          off unwatched, or on another hotfix that has failed. ``verify`` fails for
-          both, whatever update is specified.
-        - apply, verify - a server is half installed if Windows Installer has logged
-          a failure of its build and no success, whoever started the installation.
-          A successful ``reinstall`` ends that.
-        - apply, verify - fail for a server that has an earlier release of a hotfix
-          whose package has an ending such as ``-v2``. Install that package by hand.
-        - change record - ``record.json`` and ``record.html`` are those of the update,
-          also if another command has run in the same folder meanwhile.
-        - change record - after Ctrl-C or a kill, the record has the step that was
-          cut off, such as an installation. After a rerun, its page shows the preflight
-          checks and the digest with which the change began.
-        - change record - every page of a rehearsal says that the servers were simulated,
-          also ``plan.md``, ``patches.html``, and the pages of ``make practice`` and
-          ``make lab``. ``record.json`` and ``plan.json`` then have the key ``simulated``.
-        - change record - the page and the last lines say "no outage seen" instead
-          of "never offline" and "always available", because a run does not watch
-          the servers between its steps.
-        - lab - virtual servers always have loopback addresses, and a replay dials
-          no address or name of its capture. A mail test against the lab could reach
-          a real machine at an address such as 10.1.0.12.
-        - mail_test - the lines of the test message end with CRLF, so a connector
-          that rejects bare line feeds accepts it.
-        - preflight - a confirmation that names an update no longer passes ``windows_level``,
-          ``edition``, ``organisation_right``, ``setup_account`` or ``connector``
-          for another update. Confirm the check again for the new update.
-        - reinstall - the exit codes 1601 and 1604 no longer count as a rollback,
-          so the server stays in maintenance mode.
-        - security_fixes - the check fails if it cannot compare the fixes. Add Microsoft's
-          current builds, or override it.
-        - server_check - after an interruption, a rerun knows the errors that a server
-          logs at every start, and no longer makes follow-up tasks of them. The text
-          of an event is not cut within a word.
-        - server_check - what could be read before the update, and cannot be read
-          after it, no longer counts as healthy.
-        - server_maintenance - ``Redirect-Message`` is always run. Outgoing mail stayed
-          on a server whose internal queues were empty.
-        - timer, performance_optimizer - a comment in a legacy code page, in a unit
-          of systemd or in the answer file, is no longer refused.
-        - windows-updates - a server's update stops after 100 failed calls of Windows
-          Update, also if others succeed between them. Ansible could otherwise reach
-          its limit of nested includes, and end without the rescue.
+        - Subscription Edition CU1 has its real build, 15.2.2956.4, so a run from
+          a share also installs its security update. The catalogue has its Active
+          Directory versions, and the KB articles of CU1 and of December 2026.
+        - The preflight check ``prerequisites`` asks for Visual C++ v14 before CU1,
+          and no longer for the runtimes of 2012 and 2013.
+        - apply - Patch Tuesday no longer clears a failed health check or mail test.
+        - apply - a Setup that somebody starts between the plan and the server's update
+          needs the same proof as any other. Without its success event, the run asks
+          the operator up to Exchange 2003, and repeats a security update. It used
+          to end ``done``.
+        - apply - after Ctrl-C, the last lines name the prompt that was open and say
+          whether mail is available. A step that had not begun no longer causes "downtime
+          unknown".
+        - apply - if a worker of Ansible is killed, as for lack of memory, the run
+          ends with its record and the command to continue, once the other servers
+          of the wave have been updated. It used to hang.
+        - apply - with ``mailops_exchange_ask``, a rerun asks, too. Only what an earlier
+          run has left out of service is returned first.
+        - custom tasks - a hook is refused before any change if it can end its host
+          by a variable from ``register`` as a mapping.
+        - doctor - it fails if the connection account would run Setup of Exchange
+          2003 or earlier, and is no Exchange administrator.
+        - mail_test - a DAG member no longer counts as tested if only a partner has
+          carried the message. It is listed as untested, with the reason and the remedy.
+          Such a way has the result ``bypassed`` in ``baseline``.
+        - mail_test - a ``recipient`` with an umlaut is refused with a message, and
+          not with a traceback.
+        - mail_test - a front-end's message goes to a back-end of the inventory, and
+          not to one that may be retired.
+        - mail_test - servers without message tracking are no longer searched, and
+          nothing is awaited if no log can show the message.
+        - mail_test - the Pickup folder is read from ``PickupDirectoryPath``.
+        - mail_test - the message goes to a database that is active on the tested
+          server, and the server that holds it up is blamed (``cannot_deliver``).
+        - mailops_exchange_members_at_once - two runs could choose different members
+          to update together, if databases were away from their preferred members.
+          The digest of an approved plan then did not match.
+        - ready - the advised command no longer confirms a setup account that the
+          preflight checks have rejected.
+        - settings - a correct inventory is no longer refused because a host or a
+          later line overrides a setting, because it shares its variables with staging,
+          or because of a dated copy or another product's nested key. The file of
+          a retired host only causes a warning, unless it has a maintenance window,
+          check mode or an approval.
+        - 'settings - a run that changes servers is refused if Ansible drops a setting
+          from ``-e``, as in ``-e "mailops_exchange_rehearsal: true"`` or below ``vars:``
+          in a file, or ignores ``check_mode`` on the import of the playbook. Such
+          a run used to install the update.'
+        - verify - a server whose mail test has failed is reported as unhealthy.
       major_changes:
-        - apply - mail flow is tested without any setting. Each server gets a message
-          through its Pickup folder and one by SMTP, before the first change and after
-          its update. If a way then proves less, no later wave begins.
-        - apply - up to Exchange 2003, a new version no longer proves that Setup has
-          succeeded. The proof is an exit code, Setup's event, the last line in the
-          log of a 5.5 hotfix, or the operator. Without one, mail returns as before.
-          The run then pages the operator, and waits before a virtual server comes
-          to the node, before a hotfix, and before the next server.
+        - apply - a DAG member is tested with a database that is active on it. If
+          it cannot deliver, its databases are switched over, and it stays blocked
+          for activation until a rerun has tested it.
+        - apply - since Exchange 2013, an updated server is compared with its baseline
+          again before each later outage and at the end of every run, also after a
+          kill. A server that breaks after its own check now fails the run, and no
+          further server is updated.
       minor_changes:
-        - DAG - the plan names a witness server that must not restart during the run.
-          If the DAG has lost quorum, the change record says that the downtime is
-          unknown.
-        - Several messages now say what to do, and the terminal no longer shows the
-          ids of the plan's rules beside a problem. The source of a known error is
-          in plain words.
-        - apply - searches Windows Update again at its end if an update of Exchange
-          was offered, or if a rerun could not search first.
-        - apply - searches Windows Update before it plans the newest security update,
-          as ``ready`` and ``verify`` do.
-        - apply - the question before the wait for a maintenance window shows the
-          user downtime, and the preflight checks that still have to pass. Every question
-          shows the KB numbers.
-        - change record - ``record.json`` has the servers of each follow-up task in
-          ``follow_ups``, beside the sentences in ``due``.
-        - confirm - with ``-e check=...``, the playbook stores every check that can
-          be confirmed, such as ``organisation_right``, for the update that you name.
-          The last lines of a terminal offer only this playbook. ``stated`` and ``mailops_exchange_statements``
-          work as before.
-        - dag_info - a failed copy has Exchange's ``error``.
-        - directory_info - returns the System Attendant's address and the Pickup folder
-          of Exchange 2000 and 2003.
-        - exchange_info - returns the number of a hotfix's later release in ``release_numbers``.
-        - mail_test - ``recipient`` is optional. ``state=baseline`` and ``before``
-          compare mail flow before and after an update.
-        - make install - a new control node gets Python 3.15 and ansible-core 2.22,
-          if that Python is installed. An upgrade keeps its Python.
-        - ready, plan - a name in ``mailops_exchange_keep_services`` that no server
-          has gets a warning.
-        - servers - the working folder ``C:\mailops`` of versions before 1.0.0 is
-          still read. Its announced end is withdrawn.
-        - timer - proposes to read Microsoft's current builds if its runs ask for
-          the newest update.
-      release_summary: 'Exit code 0 means that every server has the update, and a
-        Setup up to Exchange 2003 counts only with a proof of its success. Mail
-
-        flow is tested without any setting, SMB is signed, and a setting that does
-        not reach the run is refused. A DAG without mail says so
-
-        within minutes.
-
-
-        This release has breaking changes, and every approved plan needs a new approval.
-        It finishes an update that 1.14.0 has begun, and
-
-        reads all files of earlier releases. ``docs/upgrading.md`` has the steps for
-        a site that comes from 1.x.
-
-
-        It has not yet updated a real Windows or Exchange server.'
-      removed_features:
-        - The internal module ``carry_out``, the internal filters ``turn_parts``,
-          ``prepare_parts`` and ``finish_parts``, and the former names of internal
-          modules are gone.
+        - Follow-up tasks name blocked mitigations, and those that a cumulative update
+          may erase. ``organization_info`` returns ``blocked_mitigations``.
+        - The secret setting ``mailops_exchange_product_key`` gives Setup of Subscription
+          Edition CU1 its new product key. In AWX, it is ``awx_setup_product_key``.
+          A follow-up task names a server that has become a trial edition.
+        - apply - a prompt ends with the commands for a success and for a failure,
+          and you can give both on the control node, too.
+        - apply - a run that will wait for its maintenance window first shows its
+          checks, its user downtime, and whether the approved digest fits.
+        - apply - the screen is shorter. A prompt for a further server shows only
+          what differs and its warnings, a restart that is not needed has no line,
+          and a wait is reported every ten minutes.
+        - apply - with ``mailops_exchange_ask``, it asks at the terminal for the missing
+          confirmations, such as the release notes and a backup, and stores them after
+          your ``yes``.
+        - change_record - the page shows the approved plan and the maintenance window
+          of each run, and says if a run overrode the inventory's window.
+        - mail_test - a second message is sent halfway through the wait, so that one
+          deferred message does not stop a run.
+        - mail_test - if a rule against spoofing blocks the test message, the next
+          one has a sender outside the site's domains, and causes no bounce. A blocked
+          message no longer counts against ``mailops_exchange_mail_test``.
+        - make install - if it replaces the environment, it names the libraries that
+          you had added.
+        - make install - it brings ``ansible.windows`` 3.9.2.
+        - plan - an Edge Transport server no longer shares a wave with the last Mailbox
+          server of its site, which its mail test needs. Such plans get one more wave,
+          and a new digest.
+        - plan - the pages show each server's build before and after the update.
+        - plan, apply - the new setting ``mailops_exchange_ticket`` puts your change
+          ticket into the plan, the change record and the timer's mail. AWX's surveys
+          ask for it after you run the playbook ``awx`` again.
+        - playbooks - a command compiles each of the collection's templates only once.
+          That makes up for most of the processor time of the new health checks.
+      release_summary: A run is ``done`` only if the updated servers are healthy at
+        its end. This release needs Python 3.15 and ansible-core 2.22. Read ``docs/upgrading.md``
+        first, above all if you have blocked the mitigation M2.1.0.
       security_fixes:
-        - Edge Transport - the mail scanner keeps running, because mail passed unscanned
-          after a restart.
-        - settings - no template in the ``group_vars`` and ``host_vars`` next to an
-          importing playbook is evaluated any more.
+        - Earlier releases advised blocking and deleting the mitigation M2.1.0. It
+          is now the only protection against CVE-2026-145693. If you have blocked
+          it, remove M2.1.0, and no other entry, from ``MitigationsBlocked`` with
+          ``Set-ExchangeServer``. ``docs/upgrading.md`` has the commands.
+        - No run advises the registry value ``EpmapSavedContextCap`` any more, which
+          weakens a protection of RPC.
+        - The preflight check ``security_fixes`` fails if Subscription Edition CU1
+          would take away the fixes of November or December 2026.
     fragments:
-      - dag.yml
-      - digests-and-text-files.yml
-      - exit-code.yml
-      - held-files.yml
-      - lost-settings-and-waits.yml
-      - mail.yml
-      - old-names.yml
-      - one-way-to-confirm.yml
-      - proof-of-setup.yml
-      - safe-defaults.yml
+      - canary.yml
+      - cu1.yml
+      - health_readable.yml
+      - later_checks.yml
+      - lost-settings.yml
+      - mail-test.yml
+      - pages.yml
+      - python.yml
+      - questions.yml
+      - rounds.yml
+      - speed.yml
       - summary.yml
-      - the-screen.yml
-      - true-record.yml
-      - windows-update-failures.yml
-    release_date: '2027-01-08'
+      - uncalled_setup.yml
+    release_date: '2027-01-09'
