@@ -113,8 +113,6 @@ releases:
         - plan, apply - the new setting ``mailops_exchange_ticket`` puts your change
           ticket into the plan, the change record and the timer's mail. AWX's surveys
           ask for it after you run the playbook ``awx`` again.
-        - playbooks - a command compiles each of the collection's templates only once.
-          That makes up for most of the processor time of the new health checks.
       release_summary: A run is ``done`` only if the updated servers are healthy at
         its end. This release needs Python 3.15 and ansible-core 2.22. Read ``docs/upgrading.md``
         first, above all if you have blocked the mitigation M2.1.0.
@@ -138,7 +136,6 @@ releases:
       - python.yml
       - questions.yml
       - rounds.yml
-      - speed.yml
       - summary.yml
       - uncalled_setup.yml
     release_date: '2027-01-09'

@@ -36,12 +36,7 @@ def is_custom_task(task: Any) -> bool:
 
 def is_our_task(task: Any) -> bool:
     """Return whether a task is written in a playbook or a role of this collection."""
-    return _has_file(task) and is_our_file(_file_and_line(task)[0])
-
-
-def is_our_file(path: Path) -> bool:
-    """Return whether a resolved path is in a playbook's or a role's folder of this collection."""
-    return not {PLAYBOOKS, PLAYBOOKS.with_name("roles")}.isdisjoint(path.parents)
+    return _has_file(task) and not {PLAYBOOKS, PLAYBOOKS.with_name("roles")}.isdisjoint(_file_and_line(task)[0].parents)
 
 
 def _has_file(task: Any) -> bool:

@@ -15,13 +15,11 @@ from types import SimpleNamespace
 
 from ansible.plugins.loader import connection_loader, filter_loader, lookup_loader, shell_loader, test_loader
 
-from ..ansible_internals import keep_filters, template_environment_class
 from ..cmdlets import result_fields
 from ..exchange.catalogue import load as catalogue
 from ..hosts import registry_fields, wmi_fields
 from ..hosts.run_folder import RunFacts
 from .ansible_config import temporary_folder
-from .compiled_templates import reuse_compiled_templates
 from .logon.kerberos import load_kerberos_configuration
 
 RPC_IS_USED = "a host has the connection rpc"
@@ -69,8 +67,7 @@ def _load_common_parts() -> None:
     with suppress(Exception):
         load_kerberos_configuration()
     connection_loader.get("mailops.exchange.winrm", class_only=True)
-    keep_filters(filter_loader)
-    reuse_compiled_templates(template_environment_class())
+    filter_loader.get("mailops.exchange.setting")
     test_loader.get("failed")
     lookup_loader.get("ansible.builtin.vars", class_only=True)
     shell_loader.get("ansible.builtin.sh", class_only=True)
