@@ -19,7 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     SERVICES,
     write_entries,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import find_interfering, is_protected
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import find_interfering
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import is_never_stopped
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
@@ -47,7 +48,7 @@ def test_what_the_run_has_stopped_rests_until_it_is_put_back() -> None:
     with server(services={"HealthService": "running"}) as (host, session, _told):
         agent, logs = host.services["HealthService"], host.services["pla"]
         write_entries(session, {SERVICES: service_snapshot.take_snapshot(session)})
-        interfering_services.stop(session, find_interfering([], []), is_protected, 60)
+        interfering_services.stop(session, find_interfering([], []), is_never_stopped, 60)
         host.service_manager.configure("pla", "disabled")
         service_snapshot.ServiceSnapshot(session).start()
         assert agent.state == "stopped"

@@ -18,8 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import (
     find_interfering,
-    is_protected,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import is_never_stopped
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import WaitTimeout
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
@@ -87,4 +87,4 @@ class Server:
         )
 
     def stop_services(self, *until_setup: str) -> None:
-        interfering_services.stop(self.session, find_interfering([], []), is_protected, 600, until_setup)
+        interfering_services.stop(self.session, find_interfering([], []), is_never_stopped, 600, until_setup)

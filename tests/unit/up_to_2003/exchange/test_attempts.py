@@ -16,9 +16,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import attempts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import (
     find_interfering,
-    is_protected,
     read_updates,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import is_never_stopped
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable, WaitTimeout
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.attended_server import (
     BOOT,
@@ -218,7 +218,7 @@ def test_the_prompt_stops_no_other_scanner(habit: str) -> None:
         store = server.host.services["MSExchangeIS"]
         store.after = [*store.after, "SMSMSE"]
     find = find_interfering([], ["SMSMSE"] if habit == "kept" else [])
-    interfering_services.stop(server.session, find, is_protected, 600, [] if habit == "own task" else ["SMSMSE"])
+    interfering_services.stop(server.session, find, is_never_stopped, 600, [] if habit == "own task" else ["SMSMSE"])
     assert "net stop" not in str(server.call(0))
     assert server.host.service_running("SMSMSE") is (habit != "own task")
 
