@@ -12,7 +12,7 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.guide_files im
 
 ESTATE: dict[str, Any] = {"speed": 0, "update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "se"}}}
 # What leads to the lab in place of a server: ports, its clock, and a logon without Kerberos.
-PLUMBING = ("mailops_exchange_time_scale", "mailops_exchange_poll_interval", "mailops_exchange_mail_port")
+PLUMBING = tuple(f"mailops_exchange_{name}" for name in ("time_scale", "poll_interval", "mail_port", "web_port"))
 SHELL = ("servers", "port", "transport")
 
 
