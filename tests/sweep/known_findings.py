@@ -103,8 +103,8 @@ _AFTER_MISHAPS = (
     Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag2",), ("store/ex2",), ("ex1.*",), 2),
     # If that store stays down, its databases fail over as soon as the other member is back.
     Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag2",), ("store-lasting/ex2",), ("ex1.*",), 14),
-    # The DAG fails a database back by itself, while the run waits for a dead member.
-    Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag",), ("down/*", "dead/*"), ("*",), 0.5),
+    # The DAG fails a database back by itself, while the run waits for a dead member, or rescues the last one.
+    Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag",), ("down/*", "dead/*", "disk/ex3"), ("*",), 0.5),
     # The store crashes after its update, and the next step or check starts it again.
     Known(Limit.FOREIGN_OUTAGE, _SHORT, _STANDALONE, ("store/s1", "store/be"), _AFTER_SETUP, 3),
     # A virtual server fails over to a node that has one, while the run waits for the Setup on the third node.
