@@ -23,7 +23,7 @@ GROUP: dict[str, Any] = {
 }
 #: Settings that differ in the lab: addresses, the speed of time, and the missing Kerberos.
 ONLY_HERE = re.compile(
-    r"ansible_(host|port)|mailops_exchange_(share|time_scale|poll|shell|catalogue|statements|update).*"
+    r"ansible_(host|port)|mailops_exchange_(share|time_scale|poll|web_port|shell|catalogue|statements|update).*"
 )
 
 

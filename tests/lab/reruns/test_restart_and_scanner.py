@@ -122,6 +122,8 @@ def test_the_mail_scanner_runs_before_the_server_takes_mail(tmp_path: Path, nigh
         run = lab.run(extra=NOT_APPROVED if night == "interrupted" else {})
         lab.settle()
         changes = [entry["call"].lower() for entry in run.calls if entry["changes"]]
+        # The state file names the scanner and the component, too.
+        changes = [call for call in changes if "server.json" not in call]
         scanning = max(at for at, call in enumerate(changes) if "scanmail_master" in call)
         mail = max(at for at, call in enumerate(changes) if "serverwideoffline" in call)
         assert scanning < mail
