@@ -131,6 +131,8 @@ class Replay:
             "mailops_exchange_setup_password": self.password,
             # Nothing can be created on these servers, not even temporarily.
             "mailops_exchange_setup_trial": False,
+            # A capture has no web pages.
+            "mailops_exchange_web_port": 0,
             # A virtual server would be dialled at the address that the capture has for it.
             "mailops_exchange_mail_port": 0,
             # A capture does not show whether a server signs.
