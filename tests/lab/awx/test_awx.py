@@ -347,6 +347,7 @@ def test_the_objects_of_an_earlier_release_are_upgraded_in_place(tmp_path: Path,
     with serve(awx):
         set_up(awx, tmp_path, settings)
     added = {awx.named("job_templates", name)["id"]: name for name in ("Exchange ready", "Exchange reinstall")}
+    added[awx.named("credential_types", "Exchange product key")["id"]] = "Exchange product key"
     assert names() == before | added
     assert_job_types(awx)
     last_question = awx.survey(awx.named("job_templates", "Exchange server_maintenance"))["spec"][-1]
