@@ -13,7 +13,8 @@ from .. import diagnosis
 from ..diagnosis import Finding
 from ..errors import HostError
 from ..kerberos_packages import kerberos_install_remedy, missing_library
-from .transport import IDENTIFY, Endpoint, prepare, require
+from .http_session import prepare
+from .transport import IDENTIFY, Endpoint, require
 from .winrm_errors import Redirected, translate, with_way_to_ntlm
 
 with contextlib.suppress(ImportError):  # require() reports it
