@@ -27,6 +27,8 @@ MEMBER = "ex1"
 MOST_CMDLETS = 100
 """For a member of a DAG of 16, from its first switchover to the end of maintenance mode."""
 _UPDATED = "15.2.1748.55"
+_ABOUT_ALL_SERVERS = "Get-TransportService"
+"""A test message can pass any server, so a mail test asks once which of them keep logs. Its objects are not counted."""
 
 
 @dataclass
@@ -65,6 +67,8 @@ def counted() -> Iterator[list[Asked]]:
     def counting(pool: Pool, pipeline: Any, asked: Any, results: Iterator[Any]) -> bool:
         this = Asked(pool, pool.organization.now.timestamp())
         found.append(this)
+        if asked.commands[0].command_text == _ABOUT_ALL_SERVERS:
+            return put_out(pool, pipeline, asked, results)
 
         def objects() -> Iterator[Any]:
             for each in results:
