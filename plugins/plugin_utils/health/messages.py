@@ -144,9 +144,11 @@ def _with_way_past(remedy: str, stopping: Iterable[str]) -> str:
     return f"The update itself is installed. {remedy} To continue despite this failure, set {' and '.join(settings)}."
 
 
-def _bring_online(virtual_server: str) -> str:
+def _bring_online(virtual_server: str, *, runs_on_any_node: bool) -> str:
+    """Return the advice. If the group may have to move first, the last lines of the run have the commands."""
     group = windows_name(virtual_server.removeprefix(VIRTUAL_SERVER))
-    return f"check the System and Application logs of the group's node, then cluster group {group} /online"
+    start = f"cluster group {group} /online" if runs_on_any_node else f"start {group} on a node with its version"
+    return f"check the System and Application logs of the group's node, then {start}"
 
 
 def advice_to_turn_off(stopped: Iterable[str], optional: Collection[str]) -> list[str]:
@@ -198,7 +200,8 @@ def remedies(
         )
     store_problems = [why for why in _STORE_REMEDIES if why in problems.get(DATABASES, {}).values()]
     store_actions = [_STORE_REMEDIES[why] for why in store_problems]
-    store_actions += [_bring_online(thing) for thing in problems.get(DATABASES, ()) if is_virtual_server(thing)]
+    virtual_servers = filter(is_virtual_server, problems.get(DATABASES, ()))
+    store_actions += [_bring_online(thing, runs_on_any_node=bool(may_move_back)) for thing in virtual_servers]
     if store_actions:
         remedy_by_aspect[DATABASES] = "{stores}"
 

@@ -205,17 +205,21 @@ class HalfUpdatedClusters:
         """Return what to do about each virtual server that a run leaves failed or stranded."""
         advice: dict[str, str] = {}
         stranded: set[str] = set()
+        restricted = []
         for cluster_name in self._clusters:
             view, groups = self._at_end(cluster_name, status)
             failed = [
                 self._virtual_server(cluster_name, name, group) for name, group in groups.items() if group.needs_node
             ]
             stranded |= {f"{cluster_name}/{name}" for name, group in groups.items() if group.is_stranded}
+            restricted += [f"{cluster_name}/{each.name}" for each in failed if self._is_restricted(groups[each.name])]
             advice |= {f"{cluster_name}/{name}": text for name, text in advise_failed_servers(view, failed).items()}
 
-        statuses = status["virtual_servers"] if status else {}
+        if not status:
+            # A refused run has none. Where all nodes are alike, the command that starts the group is enough.
+            return [f"{name} has to run first. {advice[name]}" for name in restricted]
         remedies = []
-        for name, row in statuses.items():
+        for name, row in status["virtual_servers"].items():
             if row["state"] == "failed":
                 remedies.append(_remedy(name, row, advice.get(name)))
             elif name in stranded:

@@ -45,6 +45,8 @@ SAMPLE = (
     "2003-pool/night/hour/web/update",
     "2003-hotfix/window/week/restart/pause",
     "55-cluster/window/hour/store/update",
+    # The group fails over to the old node, and the rerun's preflight checks refuse before the planner can advise.
+    "55-cluster/night/week/store/turn",
 )
 
 

@@ -325,7 +325,14 @@ def test_a_virtual_server_needs_its_mail_and_nothing_else(state, resources, why)
 
 def test_the_message_has_the_resource_the_command_and_the_way_past():
     problems = {DATABASES: judge("failed", {"Store": "failed"})}
-    remedy = remedies(problems, "EX1", [DATABASES])
+    remedy = remedies(problems, "EX1", [DATABASES], may_move_back=True)
     assert describe_problems(problems) == ["the virtual server EVS1 has no mail on EX2 (Store is failed)"]
     assert 'cluster group "EVS1" /online' in remedy
     assert "mailops_exchange_databases_failure: continue" in remedy
+
+
+@pytest.mark.parametrize("may_move_back", [False, None])
+def test_no_command_starts_a_virtual_server_that_may_be_on_a_node_with_another_version(may_move_back):
+    remedy = remedies({DATABASES: judge("failed", {"Store": "failed"})}, "EX1", [], may_move_back=may_move_back)
+    assert 'start "EVS1" on a node with its version' in remedy
+    assert "/online" not in remedy

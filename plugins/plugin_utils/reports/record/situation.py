@@ -87,6 +87,7 @@ def situation_of(
     unfinished = sorted(invocation.unfinished_elsewhere & {problem["host"] for problem in record["problems"]})
     units = {host: earlier.units.get(host) or _with_excluded_pool(host, invocation.left_out) for host in unfinished}
     earlier_outcomes = [run.get("outcome") for run in record["earlier_runs"]]
+    failed_groups = _remedies_for_groups(record, servers)
 
     return Situation(
         playbook=invocation.playbook,
@@ -122,8 +123,8 @@ def situation_of(
         tried_to_return=servers.tried_to_return,
         locked_for={server.name for server in servers.locked_for},
         locking_run=servers.locking_run,
-        failed_groups=_remedies_for_groups(record, servers),
-        commands=servers.commands,
+        failed_groups=failed_groups,
+        commands=_commands_beside_remedies(record, servers) if failed_groups else servers.commands,
         returnable=servers.returnable,
         other_run_is_active=bool(record["other_runs"]),
         plan_has_steps=bool(record["plan"].get("changes", True)),
@@ -149,6 +150,12 @@ def _remedies_for_groups(record: ChangeRecord, servers: ServerStates) -> list[st
     if not record["no_mail"].keys().isdisjoint(refusing):
         return [FOLLOW_REMEDIES]
     return servers.clusters.remedies_for_failed(record["standing"])
+
+
+def _commands_beside_remedies(record: ChangeRecord, servers: ServerStates) -> dict[str, list[str]]:
+    """Leave out the nodes of a half-updated cluster without mail. Its virtual server may not run where it is."""
+    clusters = {name.partition("/")[0] for name in record["half_updated"] if name in record["no_mail"]}
+    return {host: its for host, its in servers.commands.items() if servers.units.cluster_of.get(host) not in clusters}
 
 
 def _excluded_nodes(record: ChangeRecord, servers: ServerStates, invocation: Invocation) -> list[str]:
