@@ -78,5 +78,5 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: Clients can reach Outlook on the web, Autodiscover on ex1, as before.
+  sample: Clients can reach Outlook on the web, Autodiscover on ex1.
 """

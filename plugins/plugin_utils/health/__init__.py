@@ -38,7 +38,7 @@ from .mail_servers import read_mail_servers, with_health_mailbox
 from .member import read_fault, take_block_step
 from .messages import advice_to_turn_off
 from .moments import MOMENTS
-from .pool import check_for_pool, report_pages, serves_web
+from .pool import check_for_pool, compare_pages, report_pages, serves_web
 from .record import Baseline
 from .record_file import has_expired
 from .server import Server
@@ -62,6 +62,7 @@ __all__ = [
     "check_again",
     "check_for_pool",
     "checks_are_passed",
+    "compare_pages",
     "custom_tasks_have_ended",
     "find_failed_health",
     "for_excluded_server",

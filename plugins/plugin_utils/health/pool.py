@@ -1,12 +1,13 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decide whether an updated server joins its load balancer's pool."""
+"""Check an updated server as clients reach it, and decide whether it joins its load balancer's pool."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import cast
 
+from ..exchange.servers.health_pages import PAGES
 from ..formats.action_results import HealthResult, PoolResult
 from ..formats.health import SERVICES, WEB, Aspect
 from ..formats.states import PoolState
@@ -17,7 +18,7 @@ from . import record_file, services
 from .check import Terms, check
 from .messages import describe_problems
 from .moments import MOMENTS
-from .record import HealthRecord, Phase
+from .record import Baseline, HealthRecord, Phase
 from .server import Server
 from .verdict import verdict
 
@@ -79,6 +80,14 @@ def report_pages(server: Server) -> HealthResult:
     result = verdict(server, moment, check(server, moment, Terms([WEB])), ())
     # The follow-up tasks are shown only after the wait for the window, so the warning has the remedy, too.
     return {**result, "warnings": [task for task in result.get("due", ()) if isinstance(task, str)]}
+
+
+def compare_pages(server: Server, healthy: Collection[str], seconds: float, *, stops: bool) -> HealthResult:
+    """Wait for the pages that were ``healthy`` before an update of which only a user's playbook knows."""
+    before = {name: "" if name in healthy else "not healthy" for name in PAGES}
+    server.record = HealthRecord(Phase.INSTALLING, Baseline(found={WEB: before}))
+    moment = replace(MOMENTS["returned"], waits=seconds)
+    return verdict(server, moment, check(server, moment, Terms([WEB])), [WEB] if stops else [])
 
 
 def needed_services(server: Server, *, others_serve: bool) -> list[str]:

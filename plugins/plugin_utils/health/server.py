@@ -82,7 +82,7 @@ class Server:
     _refusal: Unreachable | None = None
     """The refused logon of the cmdlets. It stands for all of their aspects, so a reading tries the password once."""
 
-    def read(self, aspects: Iterable[str]) -> HealthReading:
+    def read(self, aspects: Collection[str]) -> HealthReading:
         """Read these aspects. One that cannot be read is unknown, and no error."""
         readers: dict[str, Callable[[], Aspect]] = {
             EVENTS: partial(event_errors.read, self.session, self.errors_since, self.booted)
@@ -98,7 +98,7 @@ class Server:
             }
             if self.has_licence_key:
                 readers[EDITION] = partial(self._edition, shell)
-        elif self.session.is_legacy:
+        elif DATABASES in aspects and self.session.is_legacy:
             readers[DATABASES] = partial(self.stores.read, self.session, self.record, self.errors_since)
         if self.port:
             readers[WEB] = self._web
@@ -111,8 +111,8 @@ class Server:
         if self.stores.past:
             found[DATABASES] = (found.get(DATABASES) or {}) | self.stores.past
         # Up to Exchange 2003, a reading has only the services that mail needs.
-        names = () if self.session.is_legacy else reading.get(SERVICES) or ()
-        spare = [name for name in names if not is_among(name, MAIL_SERVICES)]
+        names = reading.get(SERVICES) or ()
+        spare = [name for name in names if not (self.session.is_legacy or is_among(name, MAIL_SERVICES))]
         return compare(replace(self.record, before=replace(self.record.before, found=found)), reading, spare)
 
     def unread(self, aspects: Collection[str]) -> dict[str, str]:
@@ -148,11 +148,11 @@ class Server:
 
     def _web(self) -> Aspect:
         """Return the pages. Silence is a problem where they have responded before, and else a closed port."""
-        check = health_pages.check_web_access if self.session.is_legacy else health_pages.check_pages
+        check = health_pages.check_web_access if self.front_end else health_pages.check_pages
         pages = check(self.address, self.port)
         if self.record.before.found.get(WEB) is None and health_pages.are_silent(pages):
             raise Unreadable(f"{self.address} does not respond on port {self.port}")
-        if not self.session.is_legacy:
+        if not self.front_end:
             self.certificate = certificates.decode(health_pages.certificate(self.address, self.port) or b"")
         return pages
 

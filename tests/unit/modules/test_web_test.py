@@ -40,7 +40,9 @@ def test_a_protocol_that_was_healthy_before_must_be_healthy_again(lab: Lab) -> N
         install(lab.world, "ex1", "exchange2019-cu15-kb5128896")
     missed = on(lab, before=WELL)
     assert missed["failed"]
-    assert missed["msg"].startswith("clients cannot reach Outlook on the web on ex1 since the update: 500")
+    assert missed["msg"].startswith(
+        "ex1 is less healthy than before its update: clients cannot reach Outlook on the web (500"
+    )
     assert "https://ex1/owa/healthcheck.htm" in missed["remedy"]
     told = on(lab, before=WELL, failure="continue")
     assert told["failed"] is False
@@ -54,6 +56,14 @@ def test_a_protocol_that_was_healthy_before_must_be_healthy_again(lab: Lab) -> N
     good = on(lab, before={**WELL, "owa": "500 Internal Server Error"})
     assert good["failed"] is False
     assert "owa" not in good["pages"]
+
+
+def test_no_logon_is_needed(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    with session_to(lab, "ex1") as session:
+        # Over WinRM, that is the first thing that a health check asks the server.
+        monkeypatch.setattr(type(session), "is_legacy", property(lambda _session: pytest.fail("The server is asked.")))
+        action = make(web_test.ActionModule, {"port": lab.web_port, "before": {"ews": ""}}, session)
+        assert action.run(task_vars={"inventory_hostname": "ex1"})["pages"] == {"ews": ""}
 
 
 def test_a_port_that_is_not_reached_stops_nothing(lab: Lab) -> None:

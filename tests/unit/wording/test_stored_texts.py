@@ -28,7 +28,7 @@ def test_a_health_page_without_an_answer(monkeypatch):
         raise TimeoutError("timed out")
 
     monkeypatch.setattr(health_pages, "connect", time_out)
-    pages = health_pages.check_pages("ex1.invalid", 443, ["owa"])
-    assert pages == {"owa": "no answer (timed out)"}
+    pages = health_pages.check_pages("ex1.invalid", 443)
+    assert pages["owa"] == "no answer (timed out)"
     assert health_pages.are_silent(pages)
     assert not health_pages.are_silent({**pages, "ecp": "503 Service Unavailable"})

@@ -31,11 +31,10 @@ _NO_ANSWER = "no answer"
 _REFUSALS = (http.client.UNAUTHORIZED, http.client.FORBIDDEN)
 
 
-def check_pages(address: str, port: int, pages: Iterable[str] | None = None) -> dict[str, str]:
-    """Return page -> why it is unhealthy, or "" if it is healthy. Checks all pages by default."""
-    names = list(PAGES if pages is None else pages)
-    with ThreadPoolExecutor(max(len(names), 1)) as threads:
-        return dict(zip(names, threads.map(lambda name: _check_page(address, port, name), names), strict=True))
+def check_pages(address: str, port: int) -> dict[str, str]:
+    """Return page -> why it is unhealthy, or "" if it is healthy."""
+    with ThreadPoolExecutor(len(PAGES)) as threads:
+        return dict(zip(PAGES, threads.map(lambda name: _check_page(address, port, name), PAGES), strict=True))
 
 
 def check_web_access(address: str, port: int) -> dict[str, str]:
