@@ -64,10 +64,11 @@ class ActionModule(UpdateAction, HealthAction, MailAction):
             return self._check_for_pool(server, options)
         return health.report_pages(server) if options["moment"] == "returned" else {}
 
-    def _add_cluster(self, server: health.Server, moment: str) -> None:
+    def _add_cluster(self, server: health.Server, moment_name: str) -> None:
         """Tell a node up to Exchange 2003 what the run knows of its cluster."""
+        moment = health.MOMENTS[moment_name]
         cluster = self.cluster_of(server.name) if server.session.is_legacy else None
-        if not cluster or not health.MOMENTS[moment].is_later:
+        if not cluster or not moment.is_later:
             return
         updated = [server.stores.computer]
         for variables in self._task_variables["hostvars"].values():
@@ -76,8 +77,8 @@ class ActionModule(UpdateAction, HealthAction, MailAction):
                 updated.append(facts["exchange"]["computer_name"])
         server.stores.updated_nodes = [node for node in sorted(cluster["nodes"]) if is_among(node, updated)]
         is_begun = bool(self.facts_at_start(self._host_name).get("note"))
-        server.stores.spares_offline = is_begun and health.MOMENTS[moment].precedes_steps
-        server.stores.spares_stranded = moment == "outage"
+        server.stores.spares_offline = is_begun and moment.precedes_steps
+        server.stores.spares_stranded = moment.precedes_turn
 
     def _check_for_pool(self, server: health.Server, options: dict[str, Any]) -> PoolResult:
         """Return whether the server stays out. Without the option ``refuse``, the run has another failure to report."""

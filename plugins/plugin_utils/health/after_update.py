@@ -18,7 +18,7 @@ from .check import Terms, check
 from .moments import Moment
 from .record import Baseline, HealthRecord, Phase
 from .server import Server
-from .update_steps import installs_again, manual_services, services_stopped_by, updates_in, upgrades_virtual_server
+from .update_steps import binds_virtual_server, installs_again, manual_services, services_stopped_by, updates_in
 from .verdict import verdict
 
 
@@ -74,6 +74,6 @@ def _groups_to_move_back(
 ) -> dict[str, str]:
     """Return group -> node, for those that an administrator has moved away from a failure that is still there."""
     again = [name for name, why in failing.items() if why == FAILED_IN_LOG and saved.has_failed(DATABASES, name)]
-    groups = [] if upgrades_virtual_server(steps) else server.stores.listed.groups_with(again)
+    groups = [] if binds_virtual_server(steps) else server.stores.listed.groups_with(again)
     owners = {group: cluster["groups"][group]["owner"] for group in groups}
     return {group: owner for group, owner in owners.items() if not same_server(owner, server.name)}

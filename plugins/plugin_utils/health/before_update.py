@@ -25,7 +25,7 @@ from .comparison import Problems, compare, problems_in
 from .messages import describe_known_problems, describe_problems, remedies
 from .record import Baseline, HealthRecord
 from .server import Server
-from .update_steps import record_for_update, services_stopped_by, updates_in, upgrades_virtual_server
+from .update_steps import binds_virtual_server, record_for_update, services_stopped_by, updates_in
 
 
 def take_baseline(
@@ -71,7 +71,7 @@ def take_baseline(
     if SERVICES in aspects:
         _add_services(server, look, earlier, steps)
     if server.stores.listed.are_clustered:
-        look["may_move_back"] = not upgrades_virtual_server(steps)
+        look["may_move_back"] = not binds_virtual_server(steps)
     if uncovered is not None:
         look["uncovered"] = uncovered
     if server.certificate:

@@ -114,15 +114,15 @@ def _holding_problems(server: Server, worse: Problems) -> Problems:
     return {aspect: things for aspect, things in holding.items() if things}
 
 
-def is_untouched(record: HealthRecord) -> bool:
-    """Return whether an installer has started, and no run has checked the server since, or restored its services."""
-    return record.phase is Phase.INSTALLING and not (record.has_restored_services or record.failed)
+def _is_left_installing(record: HealthRecord) -> bool:
+    """Return whether an installer has started, and no run has checked or rescued the server since."""
+    return record.phase is Phase.INSTALLING and record.is_untouched
 
 
 def may_be_in_update(session: Session) -> bool:
     """Return whether a server without maintenance mode has yet to be checked, and has failed nothing."""
     record = record_file.read(session) if session.is_legacy else HealthRecord()
-    return is_untouched(record) and not record.mail_failure and record.custom_result != "failed"
+    return _is_left_installing(record) and not record.mail_failure and record.custom_result != "failed"
 
 
 def for_excluded_server(server: Server, health: FailedHealth, catalogue: Mapping[str, Update] | None) -> FailedHealth:
@@ -163,7 +163,7 @@ def _with_unfinished_installation(session: Session, record: HealthRecord, health
     Only up to Exchange 2003. Later versions are in maintenance mode until their installation is finished.
     """
     programs = services.read_installers(session) if health["problem"] else []
-    is_left_by_run = is_untouched(record) and "verify_host" in record.due and not record.custom_result
+    is_left_by_run = _is_left_installing(record) and "verify_host" in record.due and not record.custom_result
     if not (programs or is_left_by_run or (health["problem"] and record.setup_failed)):
         return health
 

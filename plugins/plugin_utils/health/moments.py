@@ -29,6 +29,8 @@ class Moment:
     """True if it reads all that is unsettled, whether that stops the run or not, and so may end a failure."""
     precedes_steps: bool = False
     """True if the run has yet to bring online what an earlier one has left offline."""
+    precedes_turn: bool = False
+    """True if the turn of a node follows, which brings back a virtual server that a restart has stranded."""
     reports: bool = False
     """True if it also names what fails no run: harmless changes, and databases that are not set to stop it."""
 
@@ -37,7 +39,7 @@ MOMENTS = {
     # Right after the server's own update
     "update": Moment(ASPECTS, waits=900, may_change=True, settles=True),
     # Before the outage of another server
-    "outage": Moment(LASTING_ASPECTS, waits=900, may_change=True, is_later=True),
+    "outage": Moment(LASTING_ASPECTS, waits=900, may_change=True, is_later=True, precedes_turn=True),
     # When it has got databases, which only its mail test can judge
     "switchover": Moment((), waits=0, may_change=False),
     # When the virtual servers of its cluster have moved

@@ -161,6 +161,11 @@ class HealthRecord:
         return self.phase in (Phase.INSTALLING, Phase.RESCUED)
 
     @property
+    def is_untouched(self) -> bool:
+        """True if it awaits its check, has failed nothing, and no run has restored its services."""
+        return self.awaits_check and not (self.has_restored_services or self.failed)
+
+    @property
     def is_compared(self) -> bool:
         """True from the first check until the change is over, while later checks compare all of ``before``."""
         return self.phase in (Phase.CHECKED, Phase.PASSED, Phase.PILOT)

@@ -135,8 +135,7 @@ def _without_expired(session: Session, record: HealthRecord, *, is_out: bool) ->
         return record
     if record.upcoming and is_old(record.upcoming.before.at):
         record = replace(record, upcoming=None)
-    is_untouched = record.awaits_check and not (record.has_restored_services or record.failed)
-    return record.without_update() if is_untouched and is_old(record.before.at) else record
+    return record.without_update() if record.is_untouched and is_old(record.before.at) else record
 
 
 def _with_manual_services(session: Session, record: HealthRecord) -> HealthRecord:

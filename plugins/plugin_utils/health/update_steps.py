@@ -64,7 +64,7 @@ def installs_again(steps: Sequence[Step]) -> bool:
     return any(step.get("again") for step in steps)
 
 
-def upgrades_virtual_server(steps: Sequence[Step]) -> bool:
+def binds_virtual_server(steps: Sequence[Step]) -> bool:
     """Return whether these steps keep a virtual server from running on a node that has not had them."""
     installations = [step for step in steps if step["step"] == "install_update"]
     if any(step["before"].get("service_pack") != step["after"].get("service_pack") for step in installations):

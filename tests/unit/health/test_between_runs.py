@@ -28,7 +28,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.health.services i
     still_wanted,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.health.stores import judge_stores
-from ansible_collections.mailops.exchange.plugins.plugin_utils.health.update_steps import upgrades_virtual_server
+from ansible_collections.mailops.exchange.plugins.plugin_utils.health.update_steps import binds_virtual_server
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.service_rules import ServerServices
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.store_rules import ListedStores
 
@@ -280,6 +280,6 @@ def test_a_rerun_leaves_no_group_on_the_node_that_it_was_moved_from(last: str, n
     ids=["hotfix", "not-at-start-up", "databases-are-upgraded", "service-pack"],
 )
 def test_the_remedy_says_whether_to_move_the_group_back(step: Any, problem: str, advice: str) -> None:
-    may_move_back = not upgrades_virtual_server([step])
+    may_move_back = not binds_virtual_server([step])
     remedy = remedies({"databases": {SALES: problem}}, "N2", (), may_move_back=may_move_back)
     assert f"Moving the group back to its previous node {advice}" in remedy

@@ -18,8 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.health.record imp
     is_of_this_month,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.health.update_steps import (
+    binds_virtual_server,
     record_for_update,
-    upgrades_virtual_server,
 )
 
 SATURDAY = datetime(2026, 10, 17, 22, tzinfo=UTC).timestamp()
@@ -233,4 +233,4 @@ def test_a_server_that_was_in_its_pool_is_no_longer_kept_out(steps: Any, is_out:
 @pytest.mark.parametrize(("after", "upgrades"), [(1, False), (2, True)], ids=["hotfix", "service-pack"])
 def test_no_virtual_server_moves_back_after_a_service_pack(after: int, upgrades: bool) -> None:
     step: Any = {"step": "install_update", "before": {"service_pack": 1}, "after": {"service_pack": after}}
-    assert upgrades_virtual_server([step]) is upgrades
+    assert binds_virtual_server([step]) is upgrades

@@ -158,13 +158,6 @@ def is_silent_since(events: Sequence[Event], listed: ListedStores, moment: float
     return not later or not mounted <= later.keys()
 
 
-def mounted_since(events: Sequence[Event], moment: float) -> set[str]:
-    """Return the stores that were mounted at a moment, or at any time after it. Pure."""
-    at_moment = store_problems([event for event in events if event.time <= moment])
-    later = store_problems([event for event in events if event.time > moment and event.id in (_STARTED, _MAINTAINED)])
-    return {name for name, problem in (at_moment | later).items() if not problem}
-
-
 def _texts(event: Event) -> list[str]:
     """Return the insertion strings of an event. Its sentence has the name of a store in quotation marks."""
     return [text.strip() for text in event.strings or event.text.split('"')[1::2]]
