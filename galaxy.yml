@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 namespace: mailops
 name: exchange
-version: 3.0.0
+version: 4.0.0
 readme: README.md
 authors:
   - the mailops.exchange contributors
