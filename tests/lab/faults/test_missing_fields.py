@@ -29,7 +29,7 @@ CASES: dict[str, tuple[dict[str, Any], tuple[str, ...]]] = {
             "hosts": {"ex1": SE, "ex2": {**SE, "build": "15.2.2562.56"}},
             "dags": {"DAG1": DAG},
         },
-        ("server.json/format", "server.json/group/", "server.json/missing/", MAINTENANCE, "server.json/services/"),
+        ("server.json/format", "server.json/group/", "server.json/health/", MAINTENANCE, "server.json/services/"),
     ),
     "custom tasks": (
         {"update": "agent", "tools": {"agent": ["ex1"]}, "hosts": {"ex1": SE}},
