@@ -38,6 +38,7 @@ CASES = {
     "between its steps": (record(["a"], step("a", 0, 10, "move_database"), step("a", 50, 900)), 40),
     "a step that only reads": (record(["a"], step("a", 0, 900), step("a", 900, 920, "verify_host", changed=False)), 20),
     "the end of a whole run": (record(["a"], step("a", 30, 900), outcome="done", ended=at(1000)), 130),
+    "not a backup after the run": (record(["a"], step("a", 30, 900), outcome="done", ended=at(9900)), 630),
     "not the end of a stopped run": (record(["a"], step("a", 30, 900), ended=at(1800)), 30),
     "the slowest of a wave": (
         record(["ab"], step("a", 10, 20, "move_database"), step("a", 20, 900), step("b", 70, 900)),

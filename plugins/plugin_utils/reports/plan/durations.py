@@ -26,6 +26,9 @@ _DEPEND_ON_UPDATE: frozenset[StepName] = frozenset(
 CHECKS = "checks"
 """The key for the time that one wave needs beside its steps."""
 
+_LONGEST_LAST_CHECKS = 600.0
+"""Seconds. What takes longer after the last step, such as a backup in the hook ``after_run``, delays no wave."""
+
 Durations = dict[str, float]
 """``duration_key`` of a step, or ``CHECKS`` -> seconds."""
 
@@ -93,7 +96,7 @@ def _check_seconds_by_wave(record: Mapping[str, Any]) -> list[float]:
             longest[waves[host]] = max(longest.get(waves[host], 0.0), seconds)
 
     if longest and record.get("outcome") == "done":
-        longest[min(longest)] += seconds_between(max(ends), record["ended"])
+        longest[min(longest)] += min(seconds_between(max(ends), record["ended"]), _LONGEST_LAST_CHECKS)
     return list(longest.values())
 
 
