@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Action: check an updated server at one of the fixed moments of a command."""
 
+from collections.abc import Collection
 from dataclasses import replace
+from functools import partial
 from typing import Any, cast
 
 from ..plugin_utils import health
@@ -17,12 +19,13 @@ from ..plugin_utils.formats.action_results import HealthResult, MomentResult, Po
 from ..plugin_utils.formats.health import unknown_health
 from ..plugin_utils.formats.host import KeptBaseline, read_hosts
 from ..plugin_utils.formats.incoming import read_as
-from ..plugin_utils.formats.mail_tests import MailBaseline
+from ..plugin_utils.formats.mail_tests import SMTP, WAYS, MailBaseline
 from ..plugin_utils.gates.model import View
 from ..plugin_utils.hosts.errors import HostError
-from ..plugin_utils.run.progress import FACTS, RUN, STATE
+from ..plugin_utils.rolling.data_format import no_plan
+from ..plugin_utils.run.progress import FACTS, RUN, STATE, Hosts
 from ..plugin_utils.run.run_state import HostState, RunState
-from ..plugin_utils.run.servers_to_check import counts_for_command
+from ..plugin_utils.run.servers_to_check import counts_for_command, groups_left_offline, may_lack_back_end
 from ..plugin_utils.wording.names import is_among
 
 
@@ -42,11 +45,20 @@ class ActionModule(UpdateAction, HealthAction, MailAction):
             of_mail = {name: options[f"mail_{name}"] for name in ("port", "failure", "timeout")}
             with self.mail_check(session, options | of_mail, server.shell) as mail:
                 before = read_as(MailBaseline, options["mail_before"], "mail_before")
+                mail.unsure_ways = self._unsure_ways(server, options) if is_later else ()
                 tested = mail.test(before, (), options["updates"])
         if tested.get("failed") and health.may_move_back(session):
             result["may_move_back"] = True
         due = [*result.get("due", ()), *tested.get("due", ())]
         return {**result, **tested, "due": due, "warnings": [*result.get("warnings", ()), *tested.get("warnings", ())]}
+
+    def _unsure_ways(self, server: health.Server, options: dict[str, Any]) -> Collection[str]:
+        """Up to Exchange 2003, a message for a server that is down looks like one that is stuck."""
+        ways = WAYS if server.front_end else [SMTP] if options["recipient"] else []
+        if not (ways and server.session.is_legacy and self.plan):
+            return ()
+        hosts = Hosts(self.plan, self._task_variables["inventory_hostname"], self._task_variables["hostvars"], (), ())
+        return ways if may_lack_back_end(hosts, self._host_name) else ()
 
     def _check_health(self, server: health.Server, options: dict[str, Any]) -> HealthResult:
         session = server.session
@@ -59,7 +71,9 @@ class ActionModule(UpdateAction, HealthAction, MailAction):
             if session.heartbeat:
                 # The check may start services, and writes the state file, so no other run may have the server.
                 lock_file.update_heartbeat(session, self.own_run(session).run)
-            return health.check_again(server, moment, options["stop_on"], self.facts_at_start(self._host_name))
+            left_offline = partial(groups_left_offline, self.plan or no_plan(), self._host_name, self.facts_at_start)
+            at_start = self.facts_at_start(self._host_name)
+            return health.check_again(server, moment, options["stop_on"], at_start, left_offline)
         if options["moment"] == "pool":
             return self._check_for_pool(server, options)
         return health.report_pages(server) if options["moment"] == "returned" else {}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Make a later check in a run, of a server that has had the check after its update."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
 from ..formats.action_results import HealthResult
@@ -13,12 +13,22 @@ from . import record_file
 from .check import Terms, check
 from .events import baseline_fact
 from .moments import Moment
+from .record import Baseline, HealthRecord, Phase
 from .server import Server
 from .verdict import verdict
 
 
-def check_again(server: Server, moment: Moment, stops: Collection[str], at_start: Mapping[str, Any]) -> HealthResult:
-    """Compare a server with the baseline that it has kept. ``at_start``: the facts that the run has read of it."""
+def check_again(
+    server: Server,
+    moment: Moment,
+    stops: Collection[str],
+    at_start: Mapping[str, Any],
+    left_offline: Callable[[], Sequence[str]],
+) -> HealthResult:
+    """Compare a server with the baseline that it has kept.
+
+    ``at_start``: the facts that the run has read of it. ``left_offline``: returns that field of a ``Baseline``.
+    """
     session = server.session
     record = server.record = record_file.read(session)
     if not record.is_compared:
@@ -27,7 +37,10 @@ def check_again(server: Server, moment: Moment, stops: Collection[str], at_start
                 f"the health of {session.host} is unknown, because its baseline was deleted during this run",
                 remedy="Find out whether another run was at work, and check the server yourself. The next run goes on",
             )
-        return {"msg": f"{session.host} has no baseline with which to compare it."}
+        if not server.stores.updated_nodes:
+            return {"msg": f"{session.host} has no baseline with which to compare it."}
+        # No run has read this node before its Setup, but its virtual servers have to have mail.
+        server.record = HealthRecord(Phase.PASSED, Baseline(session.local_time(), left_offline=left_offline()))
 
     # What is stopped after a restart between two runs may be so on purpose.
     boot_times = list(filter(None, (record.boot_time, at_start.get("exchange", {}).get("boot_time"))))

@@ -58,6 +58,8 @@ class MailCheck:
     """Shows a line of progress."""
     reads_record: bool
     """False for a task of a user's playbook, which has its baseline in a variable."""
+    unsure_ways: Collection[str] = ()
+    """Those that end on another server, which may be down. A later check of a healthy server leaves them out."""
 
     def ask(self) -> MailResult:
         """Return whether the servers would get their test messages."""
@@ -148,9 +150,13 @@ class MailCheck:
         """Test a server after its update: by the ways that have worked before, or else by all."""
         sender = self.sender
         failure = record.mail_failure
-        if server.has_only_dismounted and _has_passed(record) and not failure:
-            # No mailbox is left. Whether that stops the run is up to the check of the databases.
-            return server.result("untested", _ALL_DISMOUNTED)
+        if _has_passed(record) and not failure:
+            if server.has_only_dismounted:
+                # No mailbox is left. Whether that stops the run is up to the check of the databases.
+                return server.result("untested", _ALL_DISMOUNTED)
+            if expected and all(way in self.unsure_ways for way in expected):
+                return server.result("untested", "its message would go to a back-end that may be down")
+            expected = {way: proven for way, proven in expected.items() if way not in self.unsure_ways}
         if server.has_no_database and not (server.mailbox or must_work):
             # The servers that deliver and trace its messages may be in their own update.
             expected = {SMTP: Proof.ACCEPTED} if sender.named_recipient and SMTP in expected else {}

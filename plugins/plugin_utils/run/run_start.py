@@ -90,8 +90,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
         "attempts": _attempts_to_evaluate(hosts, facts) if may_delete_leftovers else [],
         "confirms": not rehearsal and is_unconfirmed(facts) and not list_returning_servers(plan, hosts.host_facts),
-        "delays_return": repeats_checks
-        and any(host != name for host in list_returning_servers(plan, hosts.host_facts)),
+        "delays_return": repeats_checks and _is_another_server_down(hosts),
         "returns": not rehearsal and returns_if_held(name, hosts.fact(name, GATES)) and hosts.is_held,
         "to_save": [place for place in ("after_run", "always") if place in hooks and saves_hooks],
         "catch_up": {} if name in plan["turns"] else _hooks_to_catch_up(facts, hosts.unchecked_facts().values()),
@@ -100,6 +99,13 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "savings": [step for step in plan["prepare"].get(name, ()) if step["step"] in _SAVINGS],
         "stops": not hosts.run.in_apply and _start_has_failed(hosts),
     }
+
+
+def _is_another_server_down(hosts: Hosts) -> bool:
+    """Return whether the run begins with the return of another server to service."""
+    first_wave = hosts.plan["waves"][0] if hosts.plan["waves"] else []
+    returning = [*list_returning_servers(hosts.plan, hosts.host_facts), *filter(hosts.is_left_down, first_wave)]
+    return any(host != hosts.name for host in returning)
 
 
 def _takes_mail_baseline(hosts: Hosts) -> bool:

@@ -92,10 +92,10 @@ def due_before_outage(hosts: Hosts) -> BeforeOutage:
 
 
 def _is_inside_outage(hosts: Hosts, turn: Turn) -> bool:
-    """Return whether users wait for a wave up to Exchange 2003: a virtual server is offline, or a pool is drained."""
+    """Return whether users wait for a wave up to Exchange 2003: a server has no mail, or a pool is drained."""
     previous = (other for other in hosts.plan["turns"].values() if other["wave"] == turn["wave"] - 1)
     is_held_offline = any(other.get("goes_on") for other in previous)
-    return is_held_offline or any(map(hosts.is_interrupted, hosts.plan["waves"][turn["wave"]]))
+    return is_held_offline or any(map(hosts.is_left_down, hosts.plan["waves"][turn["wave"]]))
 
 
 def _first_of_each_kind(hosts: Hosts, turn: Turn) -> list[str]:
@@ -114,6 +114,24 @@ def _first_of_each_kind(hosts: Hosts, turn: Turn) -> list[str]:
     first = ([host for host in back_ends if host in hosts.mail_hosts] or back_ends)[:1]
     its_cluster = [host for host in back_ends if host in clusters and clusters[host] == clusters.get(first[0])]
     return unique(front_ends[:1], first, its_cluster)
+
+
+def may_lack_back_end(hosts: Hosts, subject: str) -> bool:
+    """Return whether another back-end up to Exchange 2003 may be down while the own host checks the ``subject``."""
+    turns = hosts.plan["turns"]
+    own_wave = turns[hosts.name]["wave"] if hosts.own_state.status == "updating" else None
+
+    def may_be_down(host: str) -> bool:
+        state = hosts.state(host)
+        if state.status in ("updated", "failed"):
+            return state.status == "failed"
+        is_at_work = state.status == "updating" or (turns[host]["wave"] == own_wave and not state.has_turn)
+        return (is_at_work and host != hosts.name) or hosts.is_left_down(host)
+
+    back_ends = (
+        host for host, turn in turns.items() if not (is_modern_turn(turn) or turn["wave"] < hosts.plan["front_waves"])
+    )
+    return any(host != subject and may_be_down(host) for host in back_ends)
 
 
 def _switchovers(turn: Turn) -> list[Step]:

@@ -241,3 +241,28 @@ def test_an_offline_backup_from_after_run_on_fails_nothing(tmp_path: Path) -> No
         assert stage.unserved() == ["EVS1"]
         assert stage.run("verify").status == 0
         assert stage.run(check=True).status == 0
+
+
+BY_HAND = {"service_pack": 2}
+
+
+@pytest.mark.parametrize("is_lost", [True, False], ids=["lost", "healthy"])
+@pytest.mark.parametrize("updated", [("ex1", "ex2"), ("ex2",)], ids=["both nodes", "its own node"])
+def test_a_virtual_server_is_checked_on_a_node_that_was_updated_by_hand(
+    tmp_path: Path, updated: tuple[str, ...], is_lost: bool
+) -> None:
+    with Stage(Topology("2003", "cluster"), tmp_path) as stage:
+        clusters = {"mail": {"virtual_servers": {"EVS1": {"service_pack": 1, "preferred_owners": ["ex2"]}}}}
+        hosts = {**dict.fromkeys(updated, BY_HAND), "ex3": {"cluster": None}}
+        stage.build(names=("ex1", "ex2", "ex3"), hosts=hosts, clusters=clusters)
+
+        def lose_store() -> None:
+            with stage.world.clock.lock:
+                store = next(each.name for each in stage.group.resources if each.service == "MSExchangeIS")
+                stage.group.cluster.offline_resource(store)
+
+        if is_lost:
+            last = "ex3" if "ex1" in updated else "ex1"
+            stage.on("installer_started", lambda it: it.name == last and stage.world.clock.after(20, lose_store))
+        run = stage.run()
+        assert (run.outcome, stage.unserved()) == (("stopped", ["EVS1"]) if is_lost else ("done", []))

@@ -5,6 +5,7 @@
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from functools import cached_property
 from typing import Any
 
 from ... import health
@@ -16,6 +17,7 @@ from ...formats.host import DirectoryServer
 from ...formats.incoming import read_as
 from ...hosts import rehearsal
 from ...hosts.addresses import without_brackets
+from ...rolling.data_format import Plan
 from ...run.progress import FACTS
 from ...updates.product_key import is_licence
 from ...updates.store_rules import ListedStores
@@ -28,6 +30,7 @@ from .action import Session
 from .front_end_action import FrontEndAction
 
 _DIRECTORY = "exchange_roll_directory_info"
+_PLAN = "exchange_roll_plan"
 
 
 class HealthAction(FrontEndAction):
@@ -66,6 +69,12 @@ class HealthAction(FrontEndAction):
         return health.Terms(
             options["stop_on"], saves, options["unchecked"], lambda: has_restarted(self._address, session.boot_time())
         )
+
+    @cached_property
+    def plan(self) -> Plan | None:
+        """The plan of the run, or None for a lone task."""
+        plan = (self._task_variables.get("hostvars", {}).get("localhost") or {}).get(_PLAN)
+        return plan if plan and "turns" in plan else None
 
     def facts_at_start(self, host: str) -> Mapping[str, Any]:
         """Return what the run has read of a host, or nothing if that host is not in the run."""
