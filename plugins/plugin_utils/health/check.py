@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from ..exchange.catalogue.modern_exchange import read_installed
 from ..exchange.catalogue.request_values import OFFLINE_KEY
 from ..exchange.maintenance.obsolete_state import shows_offline
-from ..formats.health import ASPECTS, DATABASES, EVENTS, LASTING_ASPECTS, SERVICES, HealthReading
+from ..formats.health import ASPECTS, DATABASES, DAY, EVENTS, LASTING_ASPECTS, SERVICES, HealthReading
 from ..formats.state_files import DueCheck
 from ..hosts.boot_times import read_boot_stamp, read_boot_time
 from ..hosts.caller import Expected
@@ -129,9 +129,8 @@ def _is_read(aspect: str, record: HealthRecord, moment: Moment, stops: Collectio
 
 def _errors_since(server: Server) -> float:
     """Return the time from which errors count: the restart, or the baseline if there was no restart."""
-    booted = read_boot_time(server.session)
-    since = server.record.before.at or booted or server.session.local_time()
-    return max(since, booted or since)
+    since = server.record.before.at or server.session.local_time() - DAY
+    return max(since, read_boot_time(server.session) or since)
 
 
 def _start_automatic_services(server: Server, reading: HealthReading) -> None:

@@ -32,7 +32,10 @@ def check_again(
     session = server.session
     record = server.record = record_file.read(session)
     if not record.is_compared:
-        if "baseline" in at_start or session.run_facts.knows(baseline_fact(session)):
+        had_baseline = "baseline" in at_start or session.run_facts.knows(baseline_fact(session))
+        # The same maintenance window three weeks later begins just before the baseline expires.
+        has_expired = "baseline" in at_start and record_file.is_old(session, at_start["baseline"]["at"])
+        if had_baseline and not has_expired:
             raise Refused(
                 f"the health of {session.host} is unknown, because its baseline was deleted during this run",
                 remedy="Find out whether another run was at work, and check the server yourself. The next run goes on",

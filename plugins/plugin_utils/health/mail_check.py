@@ -175,8 +175,8 @@ class MailCheck:
         def is_excused(way: str, test: MailTest) -> bool:
             """No message can show a fault, or it ends at another server, where mail has done so before the update."""
             if test["result"] == "untested":
-                is_off = way == PICKUP and server.is_pickup_off and _has_passed(record)
-                return is_off or (server.has_only_bouncing and sender.uses_mailbox(way))
+                is_off = server.is_pickup_off if way == PICKUP else not sender.port
+                return (is_off and _has_passed(record)) or (server.has_only_bouncing and sender.uses_mailbox(way))
             if test["result"] == "taken":
                 return bool(sender.why_untraceable(way, server))
             return _blamed(test) != server.name and test["result"] in before.get(_blamed(test), {}).values()

@@ -129,6 +129,8 @@ def describe_unread(host: str, unread: Mapping[str, str]) -> tuple[str, str]:
     """Return problem and remedy if aspects that stop a run can no longer be read. ``unread``: aspect -> why."""
     unknown = "; ".join(f"{TITLES[aspect]} ({why.rstrip('.')})" for aspect, why in unread.items())
     remedy = "Repair what keeps the run from reading that."
+    if EDITION in unread:
+        remedy += " Without mailops_exchange_product_key, the edition is not read."
     if FULL_LOG in unread.values():
         remedy = f"Check in Exchange System Manager that the stores are mounted, because no run can. {ENLARGE_LOG}"
     return f"{host} is updated, but this is unknown since: {unknown}.", _with_way_past(remedy, unread)

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from enum import StrEnum, auto
 
-from ..formats.health import EVENTS, SERVICES, WEB, Aspect, HealthReading
+from ..formats.health import EDITION, EVENTS, SERVICES, WEB, Aspect, HealthReading
 from ..formats.mail_tests import MailBaseline, join_baselines
 from ..formats.state_files import CustomResult, DueCheck
 from ..formats.states import StartType
@@ -216,7 +216,9 @@ class HealthRecord:
 
         ``stopped``: services that mail does not need. A manual one is reported once, and then left to the site.
         """
-        unread = {aspect: things for aspect, things in self.failed.items() if reading.get(aspect) is None}
+        # Without a port for the pages, or without a product key, the site has turned these two checks off.
+        known = {WEB: {}, EDITION: {}, **reading}
+        unread = {aspect: things for aspect, things in self.failed.items() if known.get(aspect) is None}
         record = replace(self, failed=unread).with_failures(worse, stops)
         retries = SERVICES in record.failed or any(name in self.automatic_services for name in stopped)
         phase = Phase.CHECKED if self.awaits_check else self.phase

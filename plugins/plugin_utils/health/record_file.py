@@ -115,6 +115,11 @@ def has_expired(session: Session, entries: Entries) -> bool:
     return any(saved) and not parse(session, entries)
 
 
+def is_old(session: Session, saved_at: float | None) -> bool:
+    """Return whether something that was saved at this time has expired."""
+    return session.host_time() - (saved_at or 0) > EXPIRY_SECONDS
+
+
 def _without_empty(fields: Iterable[tuple[str, Any]]) -> dict[str, Any]:
     """Return the fields that are worth their round trips. The errors of the event log can be read there again."""
     kept = {name: value for name, value in fields if value not in (None, (), {})}
@@ -125,17 +130,13 @@ def _without_empty(fields: Iterable[tuple[str, Any]]) -> dict[str, Any]:
 
 def _without_expired(session: Session, record: HealthRecord, *, is_out: bool) -> HealthRecord:
     """Return the record without what is too old. ``is_out``: the server has not returned to service in full."""
-
-    def is_old(saved_at: float | None) -> bool:
-        return session.host_time() - (saved_at or 0) > EXPIRY_SECONDS
-
-    if record.is_compared and is_old(record.checked_at):
+    if record.is_compared and is_old(session, record.checked_at):
         record = record.done()
     if is_out:
         return record
-    if record.upcoming and is_old(record.upcoming.before.at):
+    if record.upcoming and is_old(session, record.upcoming.before.at):
         record = replace(record, upcoming=None)
-    return record.without_update() if record.is_untouched and is_old(record.before.at) else record
+    return record.without_update() if record.is_untouched and is_old(session, record.before.at) else record
 
 
 def _with_manual_services(session: Session, record: HealthRecord) -> HealthRecord:

@@ -80,12 +80,14 @@ def due_before_outage(hosts: Hosts) -> BeforeOutage:
         for member in unique(str(step["node"]) for step in moves)
         if not any(same_server(computer, member) for computer in covered) and not _has_taken_over(hosts, member, turn)
     ]
+    unrecovered = hosts.fact(hosts.name, FACTS).get("unwell") or {}
     broken = unique(broken, hosts.select_by_state(targets, lambda state: state.cannot_deliver))
     return {
         "is_due": bool(others or broken),
         "others": others,
         "receivers": receivers,
-        "other_targets": other_targets,
+        # The message of a server whose own mail test has failed would prove nothing, and its update may be the cure.
+        "other_targets": [] if unrecovered.get("mail_failed") else other_targets,
         "broken": broken,
         "moves_back": [_move_back(step, str(turn["node"])) for step in moves],
     }

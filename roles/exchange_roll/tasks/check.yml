@@ -49,10 +49,11 @@
         msg: "{{ exchange_roll_checked.msg }}"
       when: exchange_roll_checked.cannot_deliver | default('') not in exchange_roll_due_at_end.to_check_again | difference([exchange_roll_subject])
 
-    # No outage begins any more, and that server gets its own test at the end of the run.
+    # No outage begins any more. That server gets its own test at the end of the run, and then run/suspected.yml.
     - name: Record that the other server does not deliver
       ansible.builtin.set_fact:
         exchange_roll_state: >-
-          {{ hostvars[exchange_roll_checked.cannot_deliver].exchange_roll_state | mailops.exchange.host_after('suspected') }}
+          {{ hostvars[exchange_roll_checked.cannot_deliver].exchange_roll_state
+             | mailops.exchange.host_after('suspected', exchange_roll_checked.msg ~ ' ' ~ exchange_roll_checked.remedy) }}
       delegate_to: "{{ exchange_roll_checked.cannot_deliver }}"
       delegate_facts: true

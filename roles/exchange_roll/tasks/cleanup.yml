@@ -40,10 +40,11 @@
       when: exchange_roll_due_at_end.version | length > 0
 
     # Ansible starts a process even for a task that it skips, so checks that few servers need share one include.
-    - name: Check the groups of Exchange 5.5, the backup, and Windows Update
+    - name: Check the messages of other servers, the groups of Exchange 5.5, the backup, and Windows Update
       ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
       loop: >- # The files to include, usually none
-        {{ (['run/online_groups.yml'] if exchange_roll_due_at_end.online_groups else [])
+        {{ (['run/suspected.yml'] if exchange_roll_state.suspicion and not exchange_roll_state.problems else [])
+           + (['run/online_groups.yml'] if exchange_roll_due_at_end.online_groups else [])
            + (['backups.yml'] if exchange_roll_checks_backup else [])
            + (['run/search_again.yml'] if exchange_roll_searches_again else []) }}
       loop_control:

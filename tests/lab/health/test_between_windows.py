@@ -222,3 +222,34 @@ def test_a_pilot_is_not_checked_after_three_weeks(tmp_path: Path) -> None:
         assert run.outcome == "done"
         assert not any("interrupted" in task for task in run.record["due"])
         assert with_state_file(stage) == []
+
+
+@pytest.mark.parametrize("first", ["pilot", "window"])
+def test_a_baseline_that_expires_during_the_same_window_three_weeks_later_stops_nothing(
+    tmp_path: Path, first: str
+) -> None:
+    with singles(tmp_path, THREE) as stage:
+        stage.lab.may_break(6, because="the backups are three weeks old")
+        began = stage.world.clock.time
+        if first == "pilot":
+            stage.run(limit=["ex1"])
+        else:
+            window(stage)
+        wait(stage.lab, began + 21 * DAY - stage.world.clock.time)
+        run = stage.run(extra=OLD_BACKUPS)
+        assert (run.outcome, stage.installations) == ("done", list(THREE))
+
+
+def test_the_port_for_mail_may_be_turned_off_after_a_pilot(tmp_path: Path) -> None:
+    with singles(tmp_path) as stage:
+        assert stage.run(limit=["ex1"]).outcome == "done"
+        assert stage.run(extra={"mailops_exchange_mail_port": 0}).outcome == "done"
+
+
+def test_a_failure_of_the_pages_ends_when_their_check_is_turned_off(tmp_path: Path) -> None:
+    with singles(tmp_path) as stage:
+        stage.on("installer_ended", lambda host: host.name == "ex1" and break_pages(stage, "ex1"))
+        assert stage.run().outcome == "stopped"
+        stage.lab.may_break(21, because="the site has turned the check off")
+        assert stage.run(extra={"mailops_exchange_web_port": 0}).outcome == "done"
+        assert with_state_file(stage) == []
