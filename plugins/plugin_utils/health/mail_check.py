@@ -109,6 +109,11 @@ class MailCheck:
         follow_ups = []
         for listed in self.servers:
             expected = {} if sender.named_recipient == TURNED_OFF else working_ways(before.get(listed.name, {}))
+            if expected and _has_passed(record) and not record.mail_failure:
+                expected = {way: proven for way, proven in expected.items() if way not in self.unsure_ways}
+                if not expected:
+                    # Its last test stays the one that the run reports.
+                    continue
             server = _wait_for_shell(sender, listed, expected)
             must_work = _must_work_without_baseline(server.name, record, closed if given is None else None)
             tests.append(self._test_server(server, expected, before, record, must_work=must_work))
@@ -150,13 +155,9 @@ class MailCheck:
         """Test a server after its update: by the ways that have worked before, or else by all."""
         sender = self.sender
         failure = record.mail_failure
-        if _has_passed(record) and not failure:
-            if server.has_only_dismounted:
-                # No mailbox is left. Whether that stops the run is up to the check of the databases.
-                return server.result("untested", _ALL_DISMOUNTED)
-            if expected and all(way in self.unsure_ways for way in expected):
-                return server.result("untested", "its message would go to a back-end that may be down")
-            expected = {way: proven for way, proven in expected.items() if way not in self.unsure_ways}
+        if server.has_only_dismounted and _has_passed(record) and not failure:
+            # No mailbox is left. Whether that stops the run is up to the check of the databases.
+            return server.result("untested", _ALL_DISMOUNTED)
         if server.has_no_database and not (server.mailbox or must_work):
             # The servers that deliver and trace its messages may be in their own update.
             expected = {SMTP: Proof.ACCEPTED} if sender.named_recipient and SMTP in expected else {}
