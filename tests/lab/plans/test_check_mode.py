@@ -90,7 +90,7 @@ def test_plan_apply_again_and_verify(tmp_path: Path, capsys: pytest.CaptureFixtu
         assert "0 of 3 servers patched, 3 missing something" in capsys.readouterr().out
         plan = lab.run("plan", check=True)
         assert plan.outcome == "planned", plan.record["problems"]
-        assert "Wave 1 of 3" in capsys.readouterr().out
+        assert "Wave 2 of 2: mbx1, n1" in capsys.readouterr().out
 
         said["approved_plan"] = "0000"
         assert lab.run().outcome == "refused"
