@@ -69,7 +69,7 @@ def test_a_serial_play_announces_each_server_and_tells_a_paged_operator_to_stay(
         shown = capsys.readouterr().out
         backups = [task.partition(":")[0] for task in lab.run("verify").record["due"] if "backup" in task]
 
-    assert re.findall(r"\)  Wave \d of \d: (.*)\.", shown) == ["mbx1", "n2", "n1"]
+    assert re.findall(r"\)  Wave \d of \d: (.*)\.", shown) == ["n2", "mbx1", "n1"]
     prompts = shown.split("An operator is needed at ")[1:]
     assert [prompt.partition(" for ")[0] for prompt in prompts if "Stay:" in prompt] == ["N2: run Setup"]
     assert sorted(backups) == ["mbx1", "n1, n2"]
