@@ -135,7 +135,9 @@ def test_windows_that_restarts_once_more_by_itself_is_waited_for(tmp_path: Path,
         assert lab.world.hosts["ex1"].service_running("SNMP")
 
 
-def test_a_database_that_a_restart_during_the_mail_test_has_dismounted_holds_the_next_server(tmp_path: Path) -> None:
+def test_a_database_that_a_restart_during_the_mail_test_has_dismounted_holds_the_next_server(
+    tmp_path: Path, capsys
+) -> None:
     hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se"}}
     databases = {"DB01": {"host": "ex1"}, "DB02": {"host": "ex1"}}
     written = complete({"update": "exchange-2026-10-su", "speed": 0, "hosts": hosts, "databases": databases})
@@ -144,7 +146,7 @@ def test_a_database_that_a_restart_during_the_mail_test_has_dismounted_holds_the
         break_at_second_shutdown(lab, "mount DB02")
         first = lab.run()
         assert "DB02" in str(first.record["problems"])
-        assert first.record["mail"]["ex1"]["result"] == "delivered"
+        assert "no test message was accepted" in capsys.readouterr().out, "the restart is in the mail test"
         rerun = lab.run()
         assert (first.status, rerun.status) == (2, 2)
         assert "ex2" not in installed_on(rerun)
