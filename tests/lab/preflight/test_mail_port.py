@@ -9,8 +9,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.plugins.action import mail_test
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import doctor_readings
+from ansible_collections.mailops.exchange.plugins.plugin_utils import health
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
@@ -111,8 +110,7 @@ def test_a_server_that_cannot_be_asked_is_still_ready(
     def fail(*_arguments: object) -> None:
         raise HostError("access is denied")
 
-    monkeypatch.setattr(doctor_readings, "read_mail_servers", fail)
-    monkeypatch.setattr(mail_test, "read_mail_servers", fail)
+    monkeypatch.setattr(health, "read_mail_servers", fail)
     with bench(estate(MODERN, mail_test=RECIPIENT), tmp_path) as lab:
         doctor, ready = reports(lab, capsys)
     assert "warning Mail test (ex1, ex2): this could not be checked: access is denied" in doctor

@@ -162,10 +162,11 @@ def break_at_second_shutdown(lab: Bench, event: str) -> None:
     lab.world.observers.append(add_fault)
 
 
-@pytest.mark.parametrize("minutes", [2.3, 3], ids=["in the mail test", "in the clean-up"])
+@pytest.mark.parametrize(("minutes", "has_passed"), [(2.3, False), (3, True)], ids=["in the mail test", "at the end"])
 def test_a_service_that_a_further_restart_has_left_stopped_fails_every_run_until_it_starts(
-    tmp_path: Path, minutes: float
+    tmp_path: Path, minutes: float, has_passed: bool
 ) -> None:
+    """Once a server has passed its check, a rerun leaves a service that mail does not need to the administrator."""
     faults = [{"host": "ex1", "on": "restart", "do": "again", "minutes": minutes}]
     written = estate("exchange-2026-10-su", ex1={"product": "se"})
     with bench(written, tmp_path, faults=faults, extra={"mailops_exchange_verify_package": "size"}) as lab:
@@ -175,6 +176,9 @@ def test_a_service_that_a_further_restart_has_left_stopped_fails_every_run_until
             assert run.status == 2
             assert "MSExchangeRPC" in str(run.record["problems"])
         lab.world.faults.faults.clear()
+        if has_passed:
+            assert "start the services" in lab.run().record["problems"][0]["remedy"]
+            lab.world.hosts["ex1"].services["MSExchangeRPC"].state = "running"
         assert lab.run().outcome == "done"
         assert lab.world.hosts["ex1"].service_running("MSExchangeRPC")
         assert violations(lab) == []
