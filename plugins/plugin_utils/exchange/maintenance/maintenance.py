@@ -209,8 +209,9 @@ class Maintenance(MaintenanceBase):
         messages_left = self.transport.empty_queues(redirect_targets) if transport_ran else 0
         self.components.request_state(states, SERVER_WIDE_OFFLINE, MAINTENANCE_REQUESTER, INACTIVE)
         write_entries(self.session, {MAINTENANCE: {**state_file, "offline": True}})
-        if self.member and self.planned:
-            # Draining takes minutes, in which an administrator may have moved a database back.
+        if self.planned and (self.member or not obsolete_state.shows_drained_and_offline(self.session)):
+            # The last check before the installer. Draining takes minutes, in which an administrator may have moved a
+            # database back. The return to service needs the states, which may be unreadable once one is inactive.
             self._hand_over_duties(self.components.read())
         return messages_left
 
