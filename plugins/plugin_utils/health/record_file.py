@@ -94,7 +94,10 @@ def change(
     entries = read_entries(session)
     saved = parse(session, entries, installed)
     record = changed(saved)
-    if session.read_only or (record == saved and not has_expired(session, entries)):
+    # Until the start of an operator's Setup is saved, each reading has to find it out again.
+    upcoming = (entries.get(HEALTH_RECORD) or {}).get("upcoming")
+    has_found_start = upcoming and upcoming.get("called") and saved.upcoming is None
+    if session.read_only or (record == saved and not has_found_start and not has_expired(session, entries)):
         return record
 
     plain = asdict(record, dict_factory=_without_empty) if record else None
