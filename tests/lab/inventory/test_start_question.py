@@ -30,7 +30,8 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal impo
 ASK = {"mailops_exchange_ask": True}
 ALWAYS = {"mailops_exchange_ask": "always"}
 """As in the examples."""
-TOMORROW = {"mailops_exchange_start_after": f"{datetime.now(UTC) + timedelta(days=1):%Y-%m-%d %H:%M} UTC"}
+# More than a day after each test, which may run hours after this file was imported
+TOMORROW = {"mailops_exchange_start_after": f"{datetime.now(UTC) + timedelta(hours=36):%Y-%m-%d %H:%M} UTC"}
 APPLY = "ansible-playbook mailops.exchange.apply -e mailops_exchange_ask=true"
 FIRST_STEP = r"ex2 +1/\d+ "
 
