@@ -26,7 +26,7 @@ from ...support.playbooks.rehearsal import LIMIT, ROOT, Run, Serving, serving
 CAPTURES = sorted(ROOT.glob("tests/lab/captures/*.capture"))
 #: Capture -> the results of ``gates`` other than "passed". This one has no answers on restarts and health checks.
 VERDICTS = {
-    "two-members": {("information", "rollback"), ("warning", "pending_restart"), ("overridden", "health_readable")},
+    "two-members": {("information", "rollback"), ("warning", "pending_restart")},
 }
 #: Servers, databases, a site and a domain whose names are ordinary words, parts of others, or not ASCII. The last two
 #: servers are reached over SMB and RPC, and their names occur in their registry and files.
@@ -101,7 +101,7 @@ def test_preflight_and_plan_run_on_what_servers_answered(capture: Path, tmp_path
     with replaying(tmp_path, capture) as replayed:
         judged = replayed.play("preflight")
         assert {verdict for verdict in gates(judged) if verdict[0] != "passed"} == VERDICTS[capture.stem]
-        assert {("passed", "version_path"), ("passed", "disk_space")} <= gates(judged)
+        assert {("passed", "version_path"), ("passed", "disk_space"), ("passed", "health_readable")} <= gates(judged)
         planned = replayed.play("plan")
         assert planned.record["outcome"] == "planned", planned.output
         for run in (judged, planned):
