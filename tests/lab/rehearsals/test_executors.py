@@ -28,6 +28,8 @@ ESTATE: dict[str, Any] = {
 FAILURE = [{"host": "n2", "on": "install", "do": "exit", "code": 1603}]
 #: Texts that differ in each run: times, uptimes, remaining waits, temporary names, and the folder of the record.
 TIMES = re.compile(r"[0-9a-f]{8,}(\.\d+)?([+-]\d{3})?|\d\d:\d\d(:\d\d)?|(?<=/wait:)\d+|(?<=uptime )\d+|\w+(?=/failed-)")
+THUMBPRINT = re.compile(r"\b[0-9A-F]{40}\b")
+"""Each lab makes its own certificates."""
 WORDS = ("host", "step", "object", "changed", "status", "unpredictable", "before", "after")
 
 
@@ -57,7 +59,7 @@ def changes(calls: list[dict[str, Any]]) -> dict[str, list[str]]:
     found: dict[str, list[str]] = {}
     for entry in calls:
         if entry["changes"] and "run.json" not in entry["call"]:
-            found.setdefault(entry["host"], []).append(TIMES.sub("#", entry["call"]))
+            found.setdefault(entry["host"], []).append(TIMES.sub("#", THUMBPRINT.sub("#", entry["call"])))
     return found
 
 
