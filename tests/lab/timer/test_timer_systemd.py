@@ -109,7 +109,7 @@ def test_from_the_first_mail_to_the_removal(site):
     site.wait_for_end("ready")
     _test_mail, catalogue, ready = mails
     assert "microsoft-builds.yml was not written" in " ".join(body_of(catalogue).split()), body_of(catalogue)
-    assert ready["Subject"].startswith(f"Action needed before {day_of_apply(output)}: download"), body_of(ready)
+    assert ready["Subject"].startswith(f"Ready for {day_of_apply(output)}: Security update"), body_of(ready)
     assert site.password not in body_of(ready) + "".join(attachments_of(ready).values())
     assert site.password not in container.output("journalctl --no-pager; cat /etc/systemd/system/mailops*.service")
 
@@ -184,7 +184,7 @@ def test_the_units_of_earlier_manuals_work_until_they_are_replaced(site):
     assert container.timers() == TIMERS == {link.name for link in container.units.glob("*.wants/*.timer")}
     assert {name: (container.units / name).read_bytes() for name in manual} == manual
     site.wait_for_end("ready")
-    assert site.relay.mails[-1]["Subject"].startswith(f"Action needed before {day_of_apply(output)}: download")
+    assert site.relay.mails[-1]["Subject"].startswith(f"Ready for {day_of_apply(output)}: Security update")
 
     # Another window takes effect with root's command, and starts no run.
     output, as_root = site.timer(f"""-e "timer_start='{DAY} 01:30 UTC'" """)
@@ -214,7 +214,7 @@ def test_the_units_of_release_1_4_0_keep_their_dates_and_a_rerun_brings_them_up_
     site.relay.busy["DATA"] = 1
     container.run(f"systemctl start {NAME}@ready")
     (ready,) = mails
-    assert ready["Subject"].startswith(f"Action needed before {before}: download"), body_of(ready)
+    assert ready["Subject"].startswith(f"Ready for {before}: Security update"), body_of(ready)
 
     output, as_root = site.timer("")
     assert "keep their old dates" in output
@@ -234,4 +234,4 @@ def test_the_units_of_release_1_4_0_keep_their_dates_and_a_rerun_brings_them_up_
     assert next_update() == day_of_apply(output) != before
     wait_until((site.folder / "sent").exists, "the test mail")
     container.run(f"systemctl start {NAME}@ready")
-    assert f"Subject: Action needed before {next_update()}: download" in (site.folder / "sent").read_text()
+    assert f"Subject: Ready for {next_update()}: Security update" in (site.folder / "sent").read_text()
