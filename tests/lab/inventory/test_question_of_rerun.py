@@ -140,9 +140,9 @@ def test_a_member_that_cannot_deliver_gets_no_newer_update_without_yes(tmp_path,
     fault = {"host": "ex2", "on": "mail", "do": "undelivered", "after": "install", "times": 1000}
     with site(tmp_path, estate, fault) as lab:
         assert lab.run(extra={"mailops_exchange_update": older}).outcome == "stopped"
-        assert server(lab, "ex2").activation_policy == "Blocked"
+        assert server(lab, "ex2").move_now
         rerun = lab.run(extra={**ASK, "mailops_exchange_update": newer})
-        assert server(lab, "ex2").activation_policy == "Blocked"
+        assert server(lab, "ex2").move_now
     assert len(operator.questions) == 1
     assert not hosts_with("install_update", rerun)
 
