@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.playbook import CALLBACK
 from ...support.playbooks.rehearsal import LIMIT, ROOT, Run, Serving, serving
 
 CAPTURES = sorted(ROOT.glob("tests/lab/captures/*.capture"))
-#: Capture -> the results of ``gates`` other than "passed". This one has no answers on restarts and health checks.
+#: Capture -> the results of ``gates`` other than "passed". This one has no answers on restarts.
 VERDICTS = {
     "two-members": {("information", "rollback"), ("warning", "pending_restart")},
 }
